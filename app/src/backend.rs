@@ -3,18 +3,23 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::branding::Branding;
-use postern_core::engine::{InternalError, Records};
+use data_encoding::BASE64URL_NOPAD;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::metrics;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreError, Window};
-use postern_core::rules::features::Features;
-use postern_core::rules::session_timeouts::SessionTimeouts;
-use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_core::seal::LookupKey;
+
+pub use crate::settings::Settings;
 
 /// Maximum concurrent writes during a full scan. The embedded store batches them into one commit.
 pub const MAX_CONCURRENT_WRITES: usize = 128;
+
+/// The maximum length of the ticket in a link, in characters. Typical ones have about 350.
+const MAX_TICKET_LEN: usize = 800;
 
 /// Multiplier from the per-network rate limit to the limit of an IPv6 /48.
 const IPV6_SITE_MULTIPLIER: u32 = 10;
@@ -37,74 +42,6 @@ pub struct Adapters {
     pub blocking_pool: Arc<dyn BlockingPool>,
     /// Called after an email was queued, so that the worker does not wait for its next poll.
     pub on_email_queued: Arc<dyn Fn() + Send + Sync>,
-}
-
-#[derive(Clone, Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "independent settings")]
-pub struct Settings {
-    /// The portal's name in emails and authenticator apps.
-    pub name: String,
-    /// `scheme://host[:port]`, for links in emails.
-    pub origin: String,
-    /// The support contact, as free text.
-    pub support: Option<String>,
-    /// Whether emails go to the demo outbox instead of a mail server.
-    pub is_demo: bool,
-    /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
-    pub is_store_shared: bool,
-    pub sign_up: SignUp,
-    /// The organisation's email domains, besides those in `sign_up`.
-    pub domains: Vec<AllowListEntry>,
-    pub features: Features,
-    pub branding: Branding,
-    /// Whether owners may change their address themselves.
-    pub allow_address_change: bool,
-    /// Whether owners may delete their account themselves.
-    pub allow_deletion: bool,
-    /// How long audit events are kept.
-    pub audit_retention: Duration,
-    /// Whether accounts must enrol a second factor before doing anything else.
-    pub require_second_factor: bool,
-    pub session_timeouts: SessionTimeouts,
-    /// How long a trusted browser may skip the second factor; `None` disables trusted browsers.
-    pub browser_trust: Option<Duration>,
-    /// How long an account's activity is kept.
-    pub activity_retention: Duration,
-    /// How long an unused account is kept; `None`: forever.
-    pub unused_account_ttl: Option<Duration>,
-    /// The expected store ID. If set, opening a different or empty store fails.
-    pub expected_store: Option<String>,
-    /// The maximum number of emails that one network may request per hour.
-    pub emails_per_network: u32,
-    /// The maximum number of emails sent per hour; `None`: no limit. Browsers that signed in before are exempt.
-    pub emails_per_hour: Option<u32>,
-}
-
-impl Default for Settings {
-    fn default() -> Self {
-        Self {
-            name: "Postern".to_owned(),
-            origin: "http://localhost:3000".to_owned(),
-            support: None,
-            is_demo: false,
-            is_store_shared: false,
-            sign_up: SignUp::Open,
-            domains: Vec::new(),
-            features: Features::default(),
-            branding: Branding::default(),
-            allow_address_change: true,
-            allow_deletion: true,
-            audit_retention: Duration::from_hours(400 * 24),
-            require_second_factor: false,
-            session_timeouts: SessionTimeouts::default(),
-            browser_trust: Some(Duration::from_hours(30 * 24)),
-            activity_retention: Duration::from_hours(90 * 24),
-            unused_account_ttl: None,
-            expected_store: None,
-            emails_per_network: 20,
-            emails_per_hour: Some(10_000),
-        }
-    }
 }
 
 /// Infrastructure shared by all services.
@@ -208,11 +145,28 @@ impl Backend {
         std::iter::once(per_network).chain(per_site)
     }
 
-    /// Returns a keyed hash of 96 bits, which names an index without revealing what it lists.
-    pub(crate) fn search_term(&self, purpose: &str, text: &str) -> String {
-        let mut term = self.lookup.name(purpose, text);
-        term.truncate(16);
-        term
+    /// Begins a transaction at the current time.
+    pub(crate) fn begin(&self) -> Transaction<'_> {
+        Transaction::new(&self.records, self.now())
+    }
+
+    /// Builds the URL of a page of the portal, with an encrypted ticket.
+    pub(crate) fn seal_link<T: Serialize>(
+        &self,
+        path: &str,
+        purpose: &RecordKey<T>,
+        ticket: &T,
+    ) -> Result<String, InternalError> {
+        let ticket = BASE64URL_NOPAD.encode(&self.records.seal(purpose, ticket)?);
+        Ok(format!("{}{path}?ticket={ticket}", self.settings.origin))
+    }
+
+    /// Decrypts the ticket of a URL from [`Self::seal_link`].
+    pub(crate) fn open_link<T: DeserializeOwned>(&self, purpose: &RecordKey<T>, ticket: &str) -> Option<T> {
+        if ticket.len() > MAX_TICKET_LEN {
+            return None;
+        }
+        self.records.open(purpose, &BASE64URL_NOPAD.decode(ticket.as_bytes()).ok()?).ok()
     }
 
     pub fn now(&self) -> Timestamp {
@@ -235,6 +189,6 @@ impl Backend {
     }
 }
 
-pub(crate) fn identity_key(name: &str) -> Key {
+pub(crate) fn portal_key(name: &str) -> Key {
     Key::new(PORTAL_SLOT, name)
 }

@@ -86,9 +86,9 @@ impl Accounts {
         let Account { user_name, display_name, created_at, groups, app_passwords, .. } =
             state.account().ok_or(Refusal::NoSession)?;
         self.users
-            .update(context, |user, tx| {
-                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
-                tx.record(user, context, &EMAIL, &AccountChange::Exported)
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                effects.record(user, context, &EMAIL, &AccountChange::Exported)
             })
             .await?;
         let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {

@@ -1,8 +1,8 @@
-//! Converts an anonymous session into an account, in place and in a single write.
+//! Converts an anonymous session into an account, in place and in one commit.
 
 use super::service::Accounts;
 use crate::email::AccountChange;
-use crate::users::{AuthEvent, SessionState, SignedIn, UniqueKey, address_of, credentials, log_result, session_origin};
+use crate::users::{AuthEvent, SessionState, SignedIn, address_of, log_result, session_origin};
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
@@ -50,32 +50,25 @@ impl Accounts {
         if context.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
-        let (user, _) = self.users.load(context, now).await?.ok_or(Refusal::NotRecentlyVerified)?;
-        let address = check_fresh(context, &user, selected, now)?;
-        if self.users.index.find_by_address(&address, now).await?.is_some() {
-            return Err(Refusal::AddressTaken.into());
-        }
-        let account = self.users.prepare_account(context.session.user, &address, context.browser.language, now).await?;
-        let mut new_user = user;
-        new_user.factors.retain(|factor| selected.contains(&factor.id));
-        for credential in credentials(&new_user)? {
-            self.users.index.reserve(UniqueKey::Credential(&credential), context.session.user, now).await?;
-        }
-        let signed_in_context = self.users.account_context(context, context.session.user, now);
-        let device = self.users.new_device(context.session.user);
-        self.users
-            .update(context, |user, tx| {
-                // Another tab may have since verified a different email address, which has not been reserved.
-                let current = check_fresh(context, user, selected, tx.now)?;
-                if current.normalized() != address.normalized() {
-                    return Err(Refusal::NotRecentlyVerified.into());
-                }
-                convert_to_account(user, account.clone(), &signed_in_context, device, selected, tx.now);
-                tx.record(user, &signed_in_context, &email_code::KIND, &AccountChange::Created)
-            })
-            .await?;
-        self.users.index.protect_addresses(&signed_in_context).await;
-        self.users.invitations.accept(&address).await;
+        let id = context.session.user;
+        let signed_in_context = self.users.account_context(context, id, now);
+        let device = self.users.new_device(id);
+        let mut tx = self.backend.begin();
+        let address = loop {
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            let address = check_fresh(context, &edit.user, selected, now)?;
+            // Checked before `sign_up`, so that somebody who has an account or an invitation is told to sign in.
+            if self.repository.find_by_address(&address, now).await?.is_some() {
+                return Err(Refusal::AddressTaken.into());
+            }
+            let account = self.users.admit(&mut tx, id, &address, context.browser.language).await?;
+            convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
+            edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &AccountChange::Created)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                break address;
+            }
+        };
         let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }

@@ -1,13 +1,12 @@
 //! Account self-service: creation from an anonymous session, management, and reporting unauthorised changes.
 
 mod api;
+mod deletion;
 mod export;
 mod from_session;
 mod pages;
 mod reports;
 mod service;
-
-use std::sync::Arc;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::Gate;
@@ -15,6 +14,7 @@ use crate::oidc::Provider;
 use crate::session::Notes;
 use crate::ui::Routes;
 
+pub(crate) use deletion::{AccountDeletion, DeletionReason};
 pub use export::Export;
 pub use from_session::ClaimableFactor;
 #[cfg(test)]
@@ -23,7 +23,7 @@ pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 
 /// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate` and `provider`.
-pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
+pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, provider: Provider) -> Routes {
     let users = &accounts.users;
     pages::overview::routes()
         .provide(gate)
@@ -36,6 +36,6 @@ pub fn routes(accounts: &Accounts, gate: Gate, provider: Provider) -> Routes {
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
         .provide(accounts.clone())
-        .merge(pages::report::routes(Reports::new(users.clone()), Notes::new(Arc::clone(&users.backend))))
+        .merge(pages::report::routes(reports, notes))
         .api(api::routes().with_state(users.clone()))
 }

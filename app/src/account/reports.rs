@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
-use crate::audit::{Action, Actor};
+use crate::audit::{Action, Actor, AuditLog};
 use crate::backend::Backend;
-use crate::email::{AccountChange, ReportEffects};
+use crate::clients::{Clients, Suspension};
+use crate::email::{AccountChange, ReportEffects, ReportTicket, report_link};
 use crate::i18n;
-use crate::users::{ReportTicket, UniqueKey, Users, report_ticket_key, restore_address};
+use crate::users::{UserEdit, UserRepository, Users};
 use postern_core::assurance;
-use postern_core::engine::{Result, UseCaseError};
+use postern_core::engine::Result;
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::model::{EventKind, FactorId, PendingSignIn, Refusal, Session, SessionContext, Timestamp, User};
 use postern_core::rules::limits;
@@ -39,21 +40,30 @@ pub enum RestoreRequirement {
 pub struct Reports {
     backend: Arc<Backend>,
     pub(super) users: Users,
+    repository: UserRepository,
+    audit: AuditLog,
+    clients: Clients,
 }
 
 impl Reports {
-    pub(crate) fn new(users: Users) -> Self {
-        Self { backend: Arc::clone(&users.backend), users }
+    pub(crate) const fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        clients: Clients,
+    ) -> Self {
+        Self { backend, users, repository, audit, clients }
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
     async fn load_report_ticket(&self, context: &SessionContext, token: &str) -> Result<(ReportTicket, User)> {
-        let Some(ticket) = self.users.links.open_ticket::<ReportTicket>(&report_ticket_key(), token) else {
+        let Some(ticket) = report_link::open(&self.backend, token) else {
             tracing::info!(target: "postern::auth", result = "forged ticket", network = %context.network);
             return Err(Refusal::LinkExpired.into());
         };
         let now = self.backend.now();
-        let found = self.users.repository.load(ticket.user, now).await?.filter(|_| now < ticket.expires_at);
+        let found = self.repository.load(ticket.user, now).await?.filter(|_| now < ticket.expires_at);
         Ok((ticket, found.ok_or(Refusal::LinkExpired)?.0))
     }
 
@@ -68,39 +78,50 @@ impl Reports {
         Ok(ReportLinkDetails { kind: ticket.kind, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
-    /// Reports a change as unauthorised, in one write; see [`assurance::report`].
+    /// Reports a change as unauthorised, in one commit; see [`assurance::report`].
     ///
     /// # Errors
     ///
     /// As [`Self::preview`].
     pub async fn report(&self, context: &SessionContext, token: &str) -> Result<ReportEffects> {
-        let (ticket, user) = self.load_report_ticket(context, token).await?;
+        let (ticket, _) = self.load_report_ticket(context, token).await?;
         let id = ticket.user;
-        self.users.index.renew_entries(id, &user, self.backend.now()).await?;
-        let mut reporter = context.clone();
-        reporter.session.user = id;
-        let reported = self.users.update_account(id, |user, tx| {
-            let effects = ticket.effects(user, self.backend.settings.session_timeouts, tx.now)?;
-            assurance::report(user, ticket.scope.address, ticket.first_reportable_change(user), tx.now);
-            let event = self.users.activity.external_event(id, EventKind::Disowned, context.network.into(), tx.now)?;
-            tx.effects.event = Some(event);
-            let event = self.users.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
-            tx.audit.push(event.about(id, user));
-            tx.notify(user, &reporter, &AccountChange::Reported(effects.clone()))?;
-            if let Some((former, mut copy)) = ticket.former_address(user, tx.now).zip(tx.notifications.first().cloned())
-            {
-                copy.email.to = email_code::State::read(&former.record.state)?.address;
-                tx.notifications.push(copy);
+        let mut tx = self.backend.begin();
+        let effects = loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
+            let since = ticket.first_reportable_change(&edit.user);
+            assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
+            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
+            self.record_report(&mut edit, context, &ticket, &effects)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                break effects;
             }
-            Ok(effects)
-        });
-        let effects = reported.await.map_err(|error| match error {
-            // The account was deleted in the meantime.
-            UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::LinkExpired.into(),
-            other => other,
-        })?;
+        };
         tracing::info!(target: "postern::auth", user = %id, network = %context.network, "unauthorised change reported");
         Ok(effects)
+    }
+
+    /// Logs a report, and confirms it to the current address and to the one that has made it.
+    fn record_report(
+        &self,
+        UserEdit { id, user, effects, .. }: &mut UserEdit<'_>,
+        context: &SessionContext,
+        ticket: &ReportTicket,
+        outcome: &ReportEffects,
+    ) -> Result<()> {
+        effects.log_external(EventKind::Disowned, context.network.into())?;
+        let event = self.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
+        effects.audit.push(event.about(*id, user));
+        effects.notify(user, context, &AccountChange::Reported(outcome.clone()))?;
+        if let Some(former) = ticket.former_address(user, effects.now)
+            && let Some(mut copy) = effects.notifications.first().cloned()
+        {
+            copy.email.to = email_code::State::read(&former.record.state)?.address;
+            effects.notifications.push(copy);
+        }
+        Ok(())
     }
 
     /// Returns what is needed to restore the email address that the link was sent to, or `None` if that address was not
@@ -131,8 +152,11 @@ impl Reports {
         let now = self.backend.now();
         let former = &ticket.former_address(&user, now).ok_or(Refusal::LinkExpired)?.record;
         let address = email_code::State::read(&former.state)?.address;
-        self.users.index.reserve(UniqueKey::Address(&address), id, now).await?;
-        self.users.index.renew_entries(id, &user, now).await?;
+        // An operator may have released the address, and somebody else may have it now.
+        let owner = self.repository.find_by_address(&address, now).await?;
+        if owner.is_some_and(|owner| owner.id != id) {
+            return Err(Refusal::AddressTaken.into());
+        }
         if restore_requirement(&user, former.id, now) == Some(RestoreRequirement::OlderFactor) {
             let epoch = user.sign_in_epoch().unwrap_or_default();
             let session = self.users.with_time_to_sign_in(context).session;
@@ -142,17 +166,20 @@ impl Reports {
             return Ok(Some(Session { pending: Some(pending), ..session }));
         }
         let owner = self.users.account_context(context, id, now);
-        self.users
-            .update_account(id, |user, tx| {
-                let former = ticket.former_address(user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
-                if restore_requirement(user, former, tx.now) != Some(RestoreRequirement::Link) {
-                    return Err(Refusal::LinkExpired.into());
-                }
-                restore_address(user, former, &owner, tx)?;
-                tx.log(user, &owner, &EMAIL, EventKind::AddressRestored)?;
-                Ok(None)
-            })
-            .await
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(Refusal::LinkExpired)?;
+            let former = ticket.former_address(&edit.user, tx.now).ok_or(Refusal::LinkExpired)?.record.id;
+            if restore_requirement(&edit.user, former, tx.now) != Some(RestoreRequirement::Link) {
+                return Err(Refusal::LinkExpired.into());
+            }
+            edit.restore_address(former, &owner)?;
+            edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(None);
+            }
+        }
     }
 }
 

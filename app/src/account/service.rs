@@ -2,20 +2,19 @@
 
 use std::sync::Arc;
 
+use super::deletion::{AccountDeletion, DeletionReason};
 use crate::audit::Action;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
-use crate::hardware_tokens::HardwareTokens;
 use crate::users::{
-    AuthEvent, SessionState, UniqueKey, Users, address_of, check_session, checked_display_name, deletion_notifications,
-    has_address, keys, log, log_result, set_address,
+    ActivityLog, AuthEvent, SessionState, UserRepository, Users, address_of, checked_display_name, has_address, log,
+    log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::security_key;
-use postern_core::metrics;
 use postern_core::model::{
     AppPasswordId, Code, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext, SessionHandle,
     Timestamp, TrustedBrowser, User,
@@ -27,11 +26,20 @@ pub struct Accounts {
     pub(super) backend: Arc<Backend>,
     pub(super) users: Users,
     pub(super) email_codes: EmailCodes,
+    pub(super) repository: UserRepository,
+    pub(super) activity: ActivityLog,
+    deletion: AccountDeletion,
 }
 
 impl Accounts {
-    pub(crate) fn new(users: Users, email_codes: EmailCodes) -> Self {
-        Self { backend: Arc::clone(&users.backend), users, email_codes }
+    pub(crate) fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        email_codes: EmailCodes,
+        deletion: AccountDeletion,
+    ) -> Self {
+        Self { activity: ActivityLog::new(Arc::clone(&backend)), backend, users, repository, email_codes, deletion }
     }
 
     /// Returns the user's activity log, newest first.
@@ -41,7 +49,7 @@ impl Accounts {
     pub async fn activity(&self, context: &SessionContext) -> Result<Vec<Event>> {
         let now = self.backend.now();
         self.users.load(context, now).await?;
-        Ok(self.users.activity.list(context.session.user, now).await?)
+        Ok(self.activity.list(context.session.user, now).await?)
     }
 
     /// Ends one other session of the account.
@@ -60,7 +68,7 @@ impl Accounts {
     pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
         self.end_sessions(context, |_| true, true).await?;
         // A new session id also locks out whoever has a copy of this session's cookie.
-        context.elevation.record(true);
+        context.rotation.request();
         Ok(())
     }
 
@@ -72,8 +80,8 @@ impl Accounts {
     ) -> Result<()> {
         let current = context.session.handle;
         self.users
-            .update(context, |user, tx| {
-                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
                 let ends_tokens = all && !user.admin_tokens().is_empty();
                 if let Some(account) = user.account.as_mut().filter(|_| all) {
                     account.forget_devices_except(&context.browser.devices);
@@ -84,10 +92,13 @@ impl Accounts {
                 user.sessions.retain(|session| session.handle == current || !should_end(session.handle));
                 if user.sessions.len() == before && !ends_tokens {
                     // No other session was left, but the grants of this one have ended.
-                    tx.audit.extend(all.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
+                    let has_grants = user.session_origin(current).is_some_and(|origin| origin.grants_until.is_some());
+                    effects.audit.extend(
+                        (all && has_grants).then(|| self.users.session_event(Action::SessionsEnded, user, context)),
+                    );
                     return Ok(());
                 }
-                tx.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
+                effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await
     }
@@ -122,46 +133,35 @@ impl Accounts {
     /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
     pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
-        let state = self.authorize_address_change(context).await?;
-        self.users.index.renew_entries(context.session.user, state.user(), state.now).await?;
+        self.authorize_address_change(context).await?;
         let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
-            Ok(address) => self.change_address(context, address, state.now).await,
+            Ok(address) => self.change_address(context, address).await,
             Err(error) => Err(error),
         };
         log_result(context, &EMAIL, AuthEvent::AddressChanged, outcome)
     }
 
-    async fn change_address(
-        &self,
-        context: &SessionContext,
-        address: EmailAddress,
-        now: Timestamp,
-    ) -> Result<EmailAddress> {
-        self.users.index.reserve(UniqueKey::Address(&address), context.session.user, now).await?;
+    async fn change_address(&self, context: &SessionContext, address: EmailAddress) -> Result<EmailAddress> {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
-        let dropped = self
-            .users
-            .update(context, |user, tx| {
-                let strength = self.users.authorize(AccountAction::ChangeAddress, context, user, tx.now)?;
-                tx.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
+        self.users
+            .update(context, |user, effects| {
+                let strength = self.users.authorize(AccountAction::ChangeAddress, context, user, effects.now)?;
+                effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
-                let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
+                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
                 // Also end passkey-only sessions, which are not tied to the old email address.
                 user.sessions.retain(|session| session.handle == handle);
-                user.record_proof(handle, Proof::new(factor, STRENGTH, tx.now));
-                tx.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
-                let replaced = previous.filter(|previous| previous.id != factor).zip(user.account.as_mut());
-                let dropped = replaced.map(|(previous, account)| {
+                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                effects.record(user, context, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                if let Some((previous, account)) = previous.filter(|it| it.id != factor).zip(user.account.as_mut()) {
                     account.trusted_browsers.clear();
                     account.end_sign_ins();
-                    account.remember_address(previous, strength, tx.now)
-                });
-                Ok(dropped.unwrap_or_default())
+                    account.remember_address(previous, strength, effects.now);
+                }
+                Ok(())
             })
             .await?;
-        self.users.index.release_addresses(&dropped, context.session.user, now).await;
-        self.users.index.protect_addresses(context).await;
         Ok(address)
     }
 
@@ -171,12 +171,19 @@ impl Accounts {
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
     pub async fn release_former_address(&self, context: &SessionContext, address: &str) -> Result<()> {
-        let state = self.authorize_address_change(context).await?;
-        let address: EmailAddress = address.parse().map_err(Refusal::from)?;
-        self.users.index.free_address(&address, Some(context.session.user)).await?;
-        let change = AccountChange::AddressReleased(address.masked());
-        metrics::best_effort("activity", self.users.record(state.user(), context, &EMAIL, &change).await);
-        Ok(())
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            edit.user.account.as_ref().ok_or(Refusal::NoSession)?;
+            self.users.authorize(AccountAction::ChangeAddress, context, &edit.user, tx.now)?;
+            let address: EmailAddress = address.parse().map_err(Refusal::from)?;
+            self.users.release_address(&mut tx, &address, Some(edit.id)).await?;
+            edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
     }
 
     /// Sets the language of an account's pages and emails.
@@ -199,10 +206,10 @@ impl Accounts {
     pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 user.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
-                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
-                tx.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                effects.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
                 Ok(())
             })
             .await
@@ -214,41 +221,28 @@ impl Accounts {
     /// # Errors
     /// Fails if `confirmation` does not match, or the session has ended or needs a step-up.
     pub async fn delete(&self, context: &SessionContext, confirmation: &str, releases_address: bool) -> Result<()> {
-        let now = self.backend.now();
-        let id = context.session.user;
-        let key = keys::user(id);
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = self.backend.begin();
         loop {
-            let user: User = update.load().await?.ok_or(Refusal::NoSession)?;
-            check_session(context, Some(&user), self.backend.settings.session_timeouts, now)?;
-            let address = self.authorize_deletion(context, &user, confirmation, now)?;
-            self.users.index.renew_entries(id, &user, now).await?;
-            HardwareTokens::new(self.users.clone()).save_states(&user).await?;
-            let notification = self.users.notifier.prepare(&user, context, &AccountChange::Deleted, now)?;
-            let notifications = deletion_notifications(&user, notification, now)?;
-            // Compare-and-delete, because the session may have ended or the email address changed since the checks
-            // above.
-            let event = self.users.session_event(Action::AccountDeleted, &user, context).address(&address);
-            if self.users.delete_record(&update, event).await? {
-                if releases_address {
-                    metrics::best_effort("address reservation", self.users.index.unprotect_address(&address, id).await);
-                }
-                metrics::best_effort("account cleanup", self.users.purge_account(id, &user, &address, now).await);
-                self.users.notifier.send(notifications, now).await;
+            let mut edit = self.users.edit_own(&mut tx, context).await?;
+            self.authorize_deletion(context, &edit.user, confirmation, tx.now)?;
+            edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
+            let event = self.users.session_event(Action::AccountDeleted, &edit.user, context);
+            self.deletion.stage(&mut tx, edit, DeletionReason::Requested { releases_address }, event).await?;
+            if tx.commit().await? {
                 log(context, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }
         }
     }
 
-    /// Checks that this session may delete the account and that `confirmation` is its address. Returns the address.
+    /// Checks that this session may delete the account and that `confirmation` is its address.
     fn authorize_deletion(
         &self,
         context: &SessionContext,
         user: &User,
         confirmation: &str,
         now: Timestamp,
-    ) -> Result<EmailAddress> {
+    ) -> Result<()> {
         if user.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
@@ -256,7 +250,7 @@ impl Accounts {
         let address = address_of(user)?.ok_or(Refusal::NoSession)?;
         let is_confirmed =
             confirmation.parse::<EmailAddress>().is_ok_and(|parsed| parsed.normalized() == address.normalized());
-        if is_confirmed { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
+        if is_confirmed { Ok(()) } else { Err(Refusal::NotConfirmed.into()) }
     }
 
     /// Returns the trusted browsers of the account, the oldest first.
@@ -270,13 +264,16 @@ impl Accounts {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, context: &SessionContext, session: Option<SessionHandle>) -> Result<()> {
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 if let Some(account) = &mut user.account {
+                    let before = account.trusted_browsers.clone();
                     match session {
                         Some(session) => account.trusted_browsers.remove(session),
                         None => account.trusted_browsers.clear(),
                     }
-                    tx.audit.push(self.users.session_event(Action::TrustRevoked, user, context));
+                    if account.trusted_browsers != before {
+                        effects.audit.push(self.users.session_event(Action::TrustRevoked, user, context));
+                    }
                 }
                 Ok(())
             })
@@ -290,11 +287,11 @@ impl Accounts {
     /// [`Refusal::NotEnrolled`] if the factor is not suspended, or any error from [`assurance::authorize`].
     pub async fn keep_factor(&self, context: &SessionContext, id: FactorId) -> Result<String> {
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::KeepFactor(id), context, user, tx.now)?;
-                assurance::keep_factor(user, id, tx.now);
-                tx.record(user, context, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
+                self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
+                assurance::keep_factor(user, id, effects.now);
+                effects.record(user, context, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
                 Ok(factor.name)
             })
             .await
@@ -307,13 +304,13 @@ impl Accounts {
     /// [`Refusal::NotEnrolled`] if the key is not awaiting approval, or any error from [`assurance::authorize`].
     pub async fn approve_key(&self, context: &SessionContext, fingerprint: &str) -> Result<String> {
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 let unapproved = user.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
-                self.users.authorize(AccountAction::ApproveKey, context, user, tx.now)?;
-                assurance::approve_key(user, key.id, tx.now);
-                tx.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
+                self.users.authorize(AccountAction::ApproveKey, context, user, effects.now)?;
+                assurance::approve_key(user, key.id, effects.now);
+                effects.record(user, context, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
                 Ok(key.name)
             })
             .await
@@ -325,14 +322,14 @@ impl Accounts {
     /// Fails if the session has ended or needs a step-up.
     pub async fn remove_app_password(&self, context: &SessionContext, id: AppPasswordId) -> Result<()> {
         self.users
-            .update(context, |user, tx| {
-                self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
                 let passwords = &mut user.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
                 };
                 let name = passwords.remove(index).name;
-                tx.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
+                effects.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
     }

@@ -1,9 +1,13 @@
 //! Outgoing email. `template` renders emails, `notification` those about account changes, and `queue` limits and queues
 //! them for the server's mail worker. In the demo, `outbox` stores them instead.
 
+pub(crate) mod job;
 mod notification;
 mod outbox;
 mod queue;
+pub(crate) mod report_link;
+mod report_ticket;
+pub(crate) mod tables;
 mod template;
 #[cfg(test)]
 mod tests;
@@ -13,5 +17,6 @@ pub(crate) use notification::{AccountChange, ChangeOrigin, Notification};
 pub use outbox::DemoOutbox;
 pub use queue::EmailQueue;
 pub(crate) use queue::Limit;
+pub(crate) use report_ticket::ReportTicket;
 pub use template::{CodeForm, Sender, test};
 pub(crate) use template::{Envelope, api_key, email_code, invitation};

@@ -236,7 +236,7 @@ impl ChangeOrigin {
 }
 
 /// A notification email, with the data that is needed to merge it into a digest.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Notification {
     pub kind: EventKind,
     pub source: EventSource,

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::tables;
 use crate::backend::Backend;
 use postern_core::engine::InternalError;
 use postern_core::model::{Email, SessionHandle};
@@ -24,7 +25,7 @@ impl DemoOutbox {
 
     /// Returns the store key of a session's outbox.
     pub(crate) fn key(session: SessionHandle) -> Key {
-        Key::new(session, "outbox")
+        tables::outbox(session).untyped()
     }
 
     /// Adds an email to a session's outbox.
@@ -33,11 +34,15 @@ impl DemoOutbox {
     ///
     /// Fails if the store is unavailable.
     pub async fn deliver(&self, session: SessionHandle, email: &Email) -> Result<(), InternalError> {
-        let log = Self::key(session);
+        let log = tables::outbox(session);
         let now = self.backend.now();
         let value = self.backend.records.seal(&log, email)?;
         let expires_at = Some(now + limits::VISITOR_SESSION_LIFETIME);
-        Ok(self.backend.store.append(LogEntry { log, value, capacity: MAX_EMAILS, expires_at }, now).await?)
+        Ok(self
+            .backend
+            .store
+            .append(LogEntry { log: log.untyped(), value, capacity: MAX_EMAILS, expires_at }, now)
+            .await?)
     }
 
     /// Returns the emails that a session requested, newest first.
@@ -46,7 +51,7 @@ impl DemoOutbox {
     ///
     /// Fails if the store is unavailable.
     pub async fn emails(&self, session: SessionHandle) -> Result<Vec<Email>, InternalError> {
-        let log = Self::key(session);
+        let log = tables::outbox(session);
         let encrypted = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
         encrypted.iter().map(|encrypted| self.backend.records.open(&log, encrypted)).collect()
     }

@@ -6,17 +6,18 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
+use super::job::EmailJob;
 use super::notification::{Digest, Notification};
 use super::outbox::DemoOutbox;
 use super::template::{self, Sender};
+use super::{report_link, tables};
 use crate::backend::Backend;
 use crate::i18n;
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::address_of;
-use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp, User};
-use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
+use postern_core::metrics;
+use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
+use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
@@ -37,26 +38,10 @@ const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
 /// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary
 /// limit.
-const INVITEES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
+const KNOWN_ADDRESSES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
 
 /// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
-
-/// Queued job that sends a digest email.
-#[derive(Serialize, Deserialize)]
-struct DigestJob {
-    slot: String,
-    period_end: Timestamp,
-}
-
-/// Queued job that tells an account's owner about a restore.
-#[derive(Serialize, Deserialize)]
-struct RestoreNoticeJob {
-    account: Key,
-    /// The time of the backup.
-    as_of: Timestamp,
-    restored_at: Timestamp,
-}
 
 /// Queues outgoing emails and enforces their rate limits.
 #[derive(Clone)]
@@ -76,28 +61,74 @@ impl EmailQueue {
         if let Some(session) = email.requested_by.filter(|_| self.backend.settings.is_demo) {
             return DemoOutbox::new(Arc::clone(&self.backend)).deliver(session, email).await;
         }
-        let value = self.backend.records.seal(&email_job_key(), email)?;
-        let job = NewJob { lane, value, due: email.created_at, expires_at: email.expires_at + EXPIRY_GRACE };
+        let job = self.job(lane, &EmailJob::Email(email.clone()), email.created_at, email.expires_at)?;
         self.backend.store.enqueue(job, email.created_at).await?;
         (self.on_email_queued)();
         Ok(())
     }
 
-    /// Decrypts a queued job and returns its email, or `None` if the job is obsolete.
+    /// Queues an email with a change to identity data.
+    pub(crate) fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
+        let expires_at = email.expires_at;
+        self.stage_job(tx, &EmailJob::Email(email), expires_at)
+    }
+
+    /// Queues a notification with the change that it describes.
+    pub(crate) fn stage_notification(
+        &self,
+        tx: &mut Transaction<'_>,
+        notification: Notification,
+    ) -> Result<(), InternalError> {
+        if self.backend.settings.is_demo && notification.email.requested_by.is_some() {
+            let queue = self.clone();
+            tx.after_commit(async move {
+                metrics::best_effort("demo outbox", queue.show_in_demo(notification).await);
+            });
+            return Ok(());
+        }
+        let expires_at = notification.email.expires_at;
+        self.stage_job(tx, &EmailJob::Notification(notification), expires_at)
+    }
+
+    async fn show_in_demo(&self, notification: Notification) -> Result<(), InternalError> {
+        match self.send_now_or_add_to_digest(notification).await? {
+            Some(email) => self.enqueue(Lane::Bulk, &email).await,
+            None => Ok(()),
+        }
+    }
+
+    fn stage_job(&self, tx: &mut Transaction<'_>, job: &EmailJob, expires_at: Timestamp) -> Result<(), InternalError> {
+        tx.enqueue(self.job(Lane::Bulk, job, tx.now, expires_at)?);
+        let on_email_queued = Arc::clone(&self.on_email_queued);
+        tx.after_commit(async move { on_email_queued() });
+        Ok(())
+    }
+
+    fn job(&self, lane: Lane, job: &EmailJob, due: Timestamp, expires_at: Timestamp) -> Result<NewJob, InternalError> {
+        let value = self.backend.records.seal(&tables::job(), job)?;
+        Ok(NewJob { lane, value, due, expires_at: expires_at + EXPIRY_GRACE })
+    }
+
+    /// Decrypts a queued job and returns its email, or `None` if the job is obsolete or has become part of a digest.
+    /// Call it at every lease: the first one decides about the digest.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable or the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Email>, InternalError> {
-        let records = &self.backend.records;
-        match (records.open(&email_job_key(), &job.value), job.id.lane) {
-            (Err(InternalError::Unreadable { .. }), Lane::Bulk) => {
-                match records.open(&restore_notice_job_key(), &job.value) {
-                    Ok(notice) => self.render_restore_notice(notice).await,
-                    Err(_) => self.render_digest(&job.value).await,
-                }
+        match self.backend.records.open(&tables::job(), &job.value)? {
+            EmailJob::Notification(notification) if job.lease_count == 1 => {
+                self.send_now_or_add_to_digest(notification).await
             }
-            (email, _) => email.map(Some),
+            EmailJob::Email(email) | EmailJob::Notification(Notification { email, .. }) => Ok(Some(email)),
+            EmailJob::Digest { to, period_end } => {
+                let key = tables::digest(&self.backend.lookup, &to, period_end);
+                let digest = self.backend.records.load(&key, self.backend.now()).await?;
+                Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
+            }
+            EmailJob::RestoreNotice { account, as_of, restored_at } => {
+                self.render_restore_notice(account, as_of, restored_at).await
+            }
         }
     }
 
@@ -111,16 +142,19 @@ impl EmailQueue {
         as_of: Timestamp,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let notice = RestoreNoticeJob { account, as_of, restored_at: now };
-        let value = self.backend.records.seal(&restore_notice_job_key(), &notice)?;
-        let job = NewJob { lane: Lane::Bulk, value, due: now, expires_at: now + NOTIFICATION_LIFETIME + EXPIRY_GRACE };
+        let notice = EmailJob::RestoreNotice { account, as_of, restored_at: now };
+        let job = self.job(Lane::Bulk, &notice, now, now + NOTIFICATION_LIFETIME)?;
         Ok(self.backend.store.enqueue(job, now).await?)
     }
 
     /// Renders the email about a restore, or returns `None` if its account is disabled or deleted.
-    async fn render_restore_notice(&self, notice: RestoreNoticeJob) -> Result<Option<Email>, InternalError> {
-        let RestoreNoticeJob { account, as_of, restored_at } = notice;
-        let Some((user, _)) = self.backend.records.load::<User>(&account, self.backend.now()).await? else {
+    async fn render_restore_notice(
+        &self,
+        account: Key,
+        as_of: Timestamp,
+        restored_at: Timestamp,
+    ) -> Result<Option<Email>, InternalError> {
+        let Some((user, _)) = self.backend.records.load(&tables::account(account), self.backend.now()).await? else {
             return Ok(None);
         };
         let Some(account) = user.account.as_ref().filter(|_| !user.is_disabled()) else { return Ok(None) };
@@ -129,78 +163,48 @@ impl EmailQueue {
         Ok(address_of(&user)?.map(render))
     }
 
-    /// Queues a notification, or adds it to the digest if too many of its kind were sent. `merge_links` combines
-    /// two report links into one.
-    pub(crate) async fn enqueue_notification(
-        &self,
-        notification: &Notification,
-        merge_links: impl Fn(&str, &str) -> Result<String, InternalError>,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
-        let slot = self.backend.lookup.name("address", &notification.email.to.normalized());
+    /// Returns the email of a notification, unless its recipient has had too many of its kind.
+    async fn send_now_or_add_to_digest(&self, notification: Notification) -> Result<Option<Email>, InternalError> {
+        let now = self.backend.now();
         if !bypasses_digest(notification.kind) {
-            let key = Key::new(&slot, format_args!("news/{}", notification.kind));
+            let key = tables::notifications(&self.backend.lookup, &notification.email.to, notification.kind);
             if let Count::Over(_) = self.backend.store.count(&key, &LIMIT_PER_KIND, now).await? {
-                return self.add_to_digest(slot, notification, merge_links, now).await;
+                self.add_to_digest(&notification, now).await?;
+                return Ok(None);
             }
         }
-        self.enqueue(Lane::Bulk, &notification.email).await
+        Ok(Some(notification.email))
     }
 
-    async fn add_to_digest(
-        &self,
-        slot: String,
-        notification: &Notification,
-        merge_links: impl Fn(&str, &str) -> Result<String, InternalError>,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
-        let window_key = Key::new(&slot, "digests");
+    async fn add_to_digest(&self, notification: &Notification, now: Timestamp) -> Result<(), InternalError> {
+        let to = &notification.email.to;
+        let window = tables::digest_period(&self.backend.lookup, to);
         // The end of the window identifies the period, so that all instances write to the same digest.
-        let period_end = match self.backend.store.count(&window_key, &DIGEST_WINDOW, now).await? {
+        let period_end = match self.backend.store.count(&window, &DIGEST_WINDOW, now).await? {
             Count::Within(_) => now + DIGEST_PERIOD,
             Count::Over(until) => until,
         };
-        let key = digest_key(&slot, period_end);
+        let key = tables::digest(&self.backend.lookup, to, period_end);
         let expires_at = period_end + NOTIFICATION_LIFETIME;
-        let mut update = self.backend.records.update(&key, now);
+        let created_at = notification.email.created_at;
+        let mut tx = Transaction::new(&self.backend.records, now);
         loop {
-            let mut digest = if let Some(digest) = update.load::<Digest>().await? {
-                digest
-            } else {
-                // The job is queued before the record is written: if the store fails in between, the next notification
-                // queues it again. Two concurrent notifications may both queue it, and the digest may then be sent
-                // twice.
-                self.queue_digest(slot.clone(), period_end, expires_at, now).await?;
-                Digest::new(notification.email.to.clone(), now)
-            };
-            digest.add(notification, now);
+            let stored = tx.get(&key).await?;
+            if stored.is_none() {
+                let job = EmailJob::Digest { to: to.clone(), period_end };
+                tx.enqueue(self.job(Lane::Bulk, &job, period_end, expires_at)?);
+            }
+            let mut digest = stored.unwrap_or_else(|| Digest::new(to.clone(), created_at));
+            digest.add(notification, created_at);
             digest.report_link = match (digest.report_link.take(), &notification.report_link) {
-                (Some(earlier), Some(later)) => Some(merge_links(&earlier, later)?),
+                (Some(earlier), Some(later)) => Some(report_link::merge(&self.backend, &earlier, later)?),
                 (earlier, later) => earlier.or_else(|| later.clone()),
             };
-            if update.write(&digest, Some(expires_at), SideEffects::default()).await?.is_some() {
+            tx.put(&key, &digest, Some(expires_at))?;
+            if tx.commit().await? {
                 return Ok(());
             }
         }
-    }
-
-    async fn queue_digest(
-        &self,
-        slot: String,
-        period_end: Timestamp,
-        expires_at: Timestamp,
-        now: Timestamp,
-    ) -> Result<(), InternalError> {
-        let value = self.backend.records.seal(&digest_job_key(), &DigestJob { slot, period_end })?;
-        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, expires_at }, now).await?)
-    }
-
-    /// Renders a digest job's email, or returns `None` if it has expired. Retries produce the same email.
-    async fn render_digest(&self, ciphertext: &[u8]) -> Result<Option<Email>, InternalError> {
-        let DigestJob { slot, period_end } = self.backend.records.open(&digest_job_key(), ciphertext)?;
-        let now = self.backend.now();
-        let digest = self.backend.records.load::<Digest>(&digest_key(&slot, period_end), now).await?;
-        Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
     }
 
     pub(crate) fn sender(&self) -> Sender<'_> {
@@ -213,7 +217,7 @@ impl EmailQueue {
         self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
 
-    /// Counts a request from a network that is over its limit, and whose email is sent only if the address is invited.
+    /// Counts a request from a network that is over its limit, and whose email is sent only if the address is known.
     /// All addresses are counted alike, so that the limits do not reveal which ones are.
     pub(crate) async fn count_known_address_send(
         &self,
@@ -221,18 +225,18 @@ impl EmailQueue {
         network: Network,
         now: Timestamp,
     ) -> Result<()> {
-        self.count_against_limits(self.invitee_limits(to, network), now).await
+        self.count_against_limits(self.known_address_limits(to, network), now).await
     }
 
-    /// Returns the rate limits of [`Self::count_known_address_send`]. The global limit has a separate counter here, because a
-    /// few networks could otherwise use up everybody's emails.
-    pub(crate) fn invitee_limits(&self, to: &EmailAddress, network: Network) -> Vec<Limit> {
-        let windows = self.backend.network_windows(network, "invitee-sends", INVITEES_PER_NETWORK);
+    /// Returns the rate limits of [`Self::count_known_address_send`]. The global limit has a separate counter here,
+    /// because a few networks could otherwise use up everybody's emails.
+    pub(crate) fn known_address_limits(&self, to: &EmailAddress, network: Network) -> Vec<Limit> {
+        let windows = self.backend.network_windows(network, "known-address-sends", KNOWN_ADDRESSES_PER_NETWORK);
         let mut limits: Vec<Limit> = windows.map(|(key, window)| (SendLimit::Network, key, window)).collect();
         let is_per_address = |(limit, ..): &Limit| matches!(limit, SendLimit::AddressAndNetwork | SendLimit::Address);
         limits.extend(self.send_limits(to, Some(network)).into_iter().filter(is_per_address));
         if let Some((_, window)) = self.global_limit() {
-            limits.push((SendLimit::Portal, Key::new("letters", "invitee-sends"), window));
+            limits.push((SendLimit::Portal, tables::all_known_address_sends(), window));
         }
         limits
     }
@@ -249,8 +253,8 @@ impl EmailQueue {
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
     /// attacker cannot lock the owner out by exhausting them.
     pub(crate) async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
-        let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.without_subaddress()));
-        let limit = (SendLimit::AddressAndDevice, Key::new(slot, "sends"), PER_ADDRESS_AND_DEVICE);
+        let key = tables::sends_from_device(&self.backend.lookup, to, device);
+        let limit = (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE);
         self.count_against_limits(vec![limit], now).await
     }
 
@@ -270,24 +274,18 @@ impl EmailQueue {
             let limit_kinds = [SendLimit::Network, SendLimit::Site].into_iter();
             let windows = limit_kinds.zip(self.backend.network_windows(network, "sends", self.network_window()));
             limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
-            let pair_slot = self.address_and_network_slot(to, network);
-            limits.push((SendLimit::AddressAndNetwork, Key::new(pair_slot, "sends"), PER_ADDRESS_AND_NETWORK));
+            let key = tables::sends_from_network(&self.backend.lookup, to, network);
+            limits.push((SendLimit::AddressAndNetwork, key, PER_ADDRESS_AND_NETWORK));
         }
-        let address = self.backend.lookup.name("address", &to.without_subaddress());
-        limits.push((SendLimit::Address, Key::new(address, "sends"), LIMIT_PER_ADDRESS));
+        limits.push((SendLimit::Address, tables::sends_to_address(&self.backend.lookup, to), LIMIT_PER_ADDRESS));
         limits.extend(self.global_limit().map(|(key, window)| (SendLimit::Portal, key, window)));
         limits
-    }
-
-    /// Returns the store slot for the per-recipient, per-network rate limit.
-    pub(crate) fn address_and_network_slot(&self, to: &EmailAddress, network: Network) -> String {
-        self.backend.lookup.name("address and network", &format!("{} {network}", to.without_subaddress()))
     }
 
     /// Returns the key and window of the global email rate limit, if one is configured.
     fn global_limit(&self) -> Option<(Key, Window)> {
         let limit = self.backend.settings.emails_per_hour?;
-        Some((Key::new("letters", "sends"), Window { limit, span: HOUR }))
+        Some((tables::all_sends(), Window { limit, span: HOUR }))
     }
 
     /// Returns when the global rate limit next allows a bulk email, or `None` if it does now. User-requested emails are
@@ -312,22 +310,6 @@ impl EmailQueue {
         }
         Ok(())
     }
-}
-
-fn email_job_key() -> Key {
-    Key::new("letters", "letter")
-}
-
-fn digest_job_key() -> Key {
-    Key::new("letters", "digest")
-}
-
-fn restore_notice_job_key() -> Key {
-    Key::new("letters", "restore-notice")
-}
-
-fn digest_key(slot: &str, period_end: Timestamp) -> Key {
-    Key::new(slot, format_args!("digest/{}", period_end.as_millis()))
 }
 
 /// Returns whether this event kind is always emailed immediately rather than batched into a digest.

@@ -6,12 +6,14 @@ mod page;
 mod pskc;
 mod seed;
 mod service;
+pub(crate) mod tables;
 
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use seed::{SeedEncoding, SeedFields, SeedFile, TokenSeed, TokenState};
 pub use service::HardwareTokens;
-pub(crate) use service::InventoryRecord;
+pub(crate) use service::assigned_serials;
+pub(crate) use tables::InventoryRecord;
 
 use postern_core::model::Timestamp;
 

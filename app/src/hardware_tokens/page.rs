@@ -10,7 +10,11 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::ConfirmToken;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<Confirm>(PAGE, &[field!(Confirm.serial)]).with_summary(summarize)
+    Routes::new()
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
+        .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
+        .with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {

@@ -12,7 +12,6 @@ use postern_core::model::{EmailAddress, Network, Refusal, SessionContext};
 use postern_core::rules::features::Availability;
 
 use super::lifecycle::{CurrentSession, SessionStatus, Sessions};
-use crate::api::{Problem, ToProblem};
 use crate::i18n;
 use crate::users::SessionState;
 
@@ -126,14 +125,6 @@ impl ActiveSession {
     }
 }
 
-impl<S: Sync> FromRequestParts<S> for ActiveSession {
-    type Rejection = Problem;
-
-    async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Problem> {
-        Ok(Self::of(request, StartSession::Never).await?)
-    }
-}
-
 /// The sender of a request that creates something. The session is loaded only if the feature requires an account.
 pub struct Creator(Parts);
 
@@ -179,14 +170,5 @@ impl<S: Sync> FromRequestParts<S> for Creator {
 
     async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Infallible> {
         Ok(Self(request.clone()))
-    }
-}
-
-impl ToProblem for NoSession {
-    fn to_problem(&self) -> Problem {
-        match self {
-            Self::Missing | Self::SignedOut => Problem::no_session(),
-            Self::Failed(error) => error.to_problem(),
-        }
     }
 }

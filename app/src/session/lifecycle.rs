@@ -7,8 +7,8 @@ use cookie::Cookie;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
-use postern_core::model::{Browser, Elevation, Network, Session, SessionContext, SessionKind};
-use postern_core::port::{Expect, Key, StoreError, Write};
+use postern_core::model::{Browser, IdRotation, Network, Session, SessionContext, SessionKind};
+use postern_core::port::{Expect, StoreError, Write};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use serde_json::Value;
 use tower_sessions::session::{Error, Id};
@@ -16,7 +16,7 @@ use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
-use super::{address_cookie, browser, cookies};
+use super::{address_cookie, browser, cookies, tables};
 use crate::backend::Backend;
 use crate::users::{SessionState, SignedIn, Users};
 
@@ -44,7 +44,7 @@ pub struct Sessions {
 
 impl Sessions {
     pub fn new(store: EncryptedSessionStore, users: Users, https: bool) -> Self {
-        let backend = users.backend.clone();
+        let backend = Arc::clone(&store.backend);
         Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, users, https }
     }
 
@@ -73,7 +73,7 @@ impl Sessions {
             presented_ids: ids,
             network,
             browser: browser::from_headers(headers, self.https),
-            elevation: Elevation::default(),
+            rotation: IdRotation::default(),
             state: Mutex::new(State { session, ..State::default() }),
             sessions: self,
         })))
@@ -117,17 +117,15 @@ impl Sessions {
 
     async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
         let now = self.backend.now();
-        let marker = Write::new(self.rotation_key(id), Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
+        let key = tables::rotated(&self.backend.lookup, id);
+        let marker = Write::new(key, Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
         Ok(self.backend.store.write(marker, now).await.map(drop)?)
     }
 
     async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {
         let Some(id) = id else { return Ok(false) };
-        Ok(self.backend.store.load(&self.rotation_key(id), self.backend.now()).await?.is_some())
-    }
-
-    fn rotation_key(&self, id: Id) -> Key {
-        Key::new(self.backend.lookup.name("rotated session", &id.to_string()), "rotated")
+        let key = tables::rotated(&self.backend.lookup, id);
+        Ok(self.backend.store.load(&key, self.backend.now()).await?.is_some())
     }
 
     /// The cookie outlives every session, so that a page can report that the session has ended.
@@ -151,7 +149,7 @@ struct Inner {
     network: Network,
     browser: Browser,
     /// Shared with every [`SessionContext`] of this request.
-    elevation: Elevation,
+    rotation: IdRotation,
     state: Mutex<State>,
 }
 
@@ -269,7 +267,9 @@ impl CurrentSession {
     pub async fn update(&self, session: &Session) -> Result<(), InternalError> {
         let previous = self.state().session.replace(session.clone());
         let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
-        self.0.elevation.record(!keeps_id);
+        if !keeps_id {
+            self.0.rotation.request();
+        }
         self.insert(session).await
     }
 
@@ -323,18 +323,18 @@ impl CurrentSession {
 
     /// Saves the session if modified. Returns the new ID if one was created.
     async fn save(&self, mut session: Session) -> Result<Option<Id>, InternalError> {
-        let Inner { sessions, stored, presented_ids, elevation, .. } = &*self.0;
-        if !stored.is_modified() && !elevation.occurred() {
+        let Inner { sessions, stored, presented_ids, rotation, .. } = &*self.0;
+        if !stored.is_modified() && !rotation.is_requested() {
             return Ok(None);
         }
-        if session.generation < elevation.generation() {
-            session.generation = elevation.generation();
+        if session.generation < rotation.generation() {
+            session.generation = rotation.generation();
             self.insert(&session).await?;
         }
         let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
         stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.expires_at + retention))));
         let new_id = match stored.id() {
-            Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
+            Some(id) if rotation.is_requested() => sessions.rotate(stored, id).await,
             Some(_) => stored.save().await.map(|()| None),
             // This request raced with an ID rotation and must not overwrite the new cookie.
             None if sessions.was_just_rotated(presented_ids.first().copied()).await? => Ok(None),
@@ -344,8 +344,8 @@ impl CurrentSession {
     }
 
     fn build_context(&self, session: Session) -> SessionContext {
-        let Inner { network, browser, elevation, .. } = &*self.0;
-        SessionContext { session, network: *network, browser: browser.clone(), elevation: elevation.clone() }
+        let Inner { network, browser, rotation, .. } = &*self.0;
+        SessionContext { session, network: *network, browser: browser.clone(), rotation: rotation.clone() }
     }
 
     fn state(&self) -> MutexGuard<'_, State> {

@@ -11,10 +11,12 @@ mod lifecycle;
 mod notes;
 mod store;
 mod submissions;
+mod tables;
 
 pub use extract::{ActiveSession, Creator, LazySession};
 pub(crate) use extract::{NoSession, StartSession};
 pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
+pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;
 pub use store::{EncryptedSessionStore, SessionRecords};
 pub use submissions::{

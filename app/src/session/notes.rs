@@ -7,14 +7,14 @@ use std::time::Duration;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use super::tables;
 use crate::backend::Backend;
-use crate::users::keys;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
-use postern_core::port::{Count, Expect, Key, Window, Write};
+use postern_core::port::{Count, Expect, Window};
 
 /// Default TTL of a session note.
-const NOTE_LIFETIME: Duration = Duration::from_mins(10);
+pub(crate) const NOTE_LIFETIME: Duration = Duration::from_mins(10);
 
 /// Stores short-lived values for a session.
 #[derive(Clone)]
@@ -50,9 +50,8 @@ impl Notes {
         lifetime: Duration,
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
-        let key = keys::note(context.session.handle, page);
-        let ciphertext = self.backend.records.seal(&key, note)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + lifetime)), now).await?;
+        let key = tables::note(context.session.handle, page);
+        self.backend.records.write(&key, Expect::Anything, note, Some(now + lifetime), now).await?;
         Ok(())
     }
 
@@ -63,7 +62,7 @@ impl Notes {
         kind: &str,
         limit: u32,
     ) -> Result<bool, InternalError> {
-        let key = Key::new(context.session.handle, format_args!("notes/{kind}"));
+        let key = tables::notes(context.session.handle, kind);
         let window = Window { limit, span: NOTE_LIFETIME };
         Ok(matches!(self.backend.store.count(&key, &window, self.backend.now()).await?, Count::Within(_)))
     }
@@ -78,13 +77,13 @@ impl Notes {
         context: &SessionContext,
         page: impl Display,
     ) -> Result<Option<T>, InternalError> {
-        let key = keys::note(context.session.handle, page);
+        let key = tables::note(context.session.handle, page);
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
     }
 
     /// Deletes the value stored for `page`, if any.
     pub(crate) async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
-        let key = keys::note(context.session.handle, page);
+        let key = tables::note::<()>(context.session.handle, page);
         self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
         Ok(())
     }

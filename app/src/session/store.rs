@@ -6,13 +6,14 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, StoreError, Write, WriteOutcome};
+use postern_core::port::{Expect, StoreError, Write, WriteOutcome};
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store::{Error, Result};
 
+use super::tables;
 use crate::backend::Backend;
 
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
@@ -35,7 +36,7 @@ pub trait SessionRecords: Send + Sync {
 /// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
 pub struct EncryptedSessionStore {
     records: Box<dyn SessionRecords>,
-    backend: Arc<Backend>,
+    pub(super) backend: Arc<Backend>,
 }
 
 impl EncryptedSessionStore {
@@ -64,7 +65,7 @@ impl EncryptedSessionStore {
         let Backend { records, entropy, .. } = &*self.backend;
         let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
         let plaintext = plaintext.map_err(|error| Error::Encode(error.to_string()))?;
-        Ok((id, records.sealer.seal(&record_key(id), &plaintext, &**entropy)))
+        Ok((id, records.sealer.seal(&tables::session(id), &plaintext, &**entropy)))
     }
 }
 
@@ -90,7 +91,7 @@ impl SessionStore for EncryptedSessionStore {
     async fn load(&self, id: &Id) -> Result<Option<Record>> {
         let hashed_id = hash_id(id);
         let Some(ciphertext) = self.records.get(hashed_id).await? else { return Ok(None) };
-        let Ok((data, expires_at)) = self.backend.records.open(&record_key(hashed_id), &ciphertext) else {
+        let Ok((data, expires_at)) = self.backend.records.open(&tables::session(hashed_id), &ciphertext) else {
             tracing::warn!("a session record cannot be decrypted");
             return Ok(None);
         };
@@ -113,7 +114,7 @@ struct StoreRecords(Arc<Backend>);
 
 impl StoreRecords {
     async fn write(&self, id: Id, expect: Expect, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
-        let write = Write::new(record_key(id), expect, ciphertext, Some(expires_at));
+        let write = Write::new(tables::session(id).untyped(), expect, ciphertext, Some(expires_at));
         let outcome = self.0.store.write(write, self.0.now()).await.map_err(backend_error)?;
         Ok(matches!(outcome, WriteOutcome::Done(_)))
     }
@@ -126,7 +127,7 @@ impl SessionRecords for StoreRecords {
     }
 
     async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
-        let stored = self.0.store.load(&record_key(id), self.0.now()).await.map_err(backend_error)?;
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await.map_err(backend_error)?;
         if let Some(stored) = stored {
             // On a conflict the concurrent save or delete wins, as if it had come later.
             self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?;
@@ -135,17 +136,13 @@ impl SessionRecords for StoreRecords {
     }
 
     async fn get(&self, id: Id) -> Result<Option<Vec<u8>>> {
-        let stored = self.0.store.load(&record_key(id), self.0.now()).await.map_err(backend_error)?;
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await.map_err(backend_error)?;
         Ok(stored.map(|stored| stored.value))
     }
 
     async fn remove(&self, id: Id) -> Result<bool> {
-        self.0.store.delete(&record_key(id), Expect::Anything, self.0.now()).await.map_err(backend_error)
+        self.0.store.delete(&tables::session(id), Expect::Anything, self.0.now()).await.map_err(backend_error)
     }
-}
-
-fn record_key(hashed_id: Id) -> Key {
-    Key::new(format_args!("session:{hashed_id}"), "record")
 }
 
 fn backend_error(StoreError(reason): StoreError) -> Error {

@@ -8,14 +8,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 use sha2::{Digest, Sha256};
 
+use super::tables::{self, Marker, Outcome};
 use crate::backend::Backend;
-use crate::users::keys;
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Result};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
-use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Write};
+use postern_core::port::{Count, Expect, Revision, Window};
 use postern_core::seal::Sealer;
 
 /// How long a response is cached for idempotent retries.
@@ -79,8 +79,8 @@ pub enum Submitter {
 
 /// Store keys and encryption key for one form submission.
 pub struct Submission {
-    marker: Key,
-    outcome: Key,
+    marker: RecordKey<Marker>,
+    outcome: RecordKey<Outcome>,
     submitter: Submitter,
     key: Secret<[u8; 32]>,
 }
@@ -101,15 +101,6 @@ pub enum SubmissionState {
 /// Exclusive lease on processing a form submission.
 #[derive(Debug)]
 pub struct Lease(Revision);
-
-#[derive(Serialize, Deserialize)]
-enum Marker {
-    Running { until: Timestamp },
-    Done,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Outcome(#[serde(with = "serde_bytes")] Vec<u8>);
 
 /// Makes form submissions idempotent.
 #[derive(Clone)]
@@ -143,8 +134,8 @@ impl Submissions {
         digest.update(path);
         digest.update(body);
         Submission {
-            marker: Key::new(&slot, format_args!("submission/{name}")),
-            outcome: Key::new(&slot, format_args!("outcome/{name}")),
+            marker: tables::submission(&slot, &name),
+            outcome: tables::outcome(&slot, &name),
             submitter,
             key: Secret::new(digest.finalize().into()),
         }
@@ -156,10 +147,9 @@ impl Submissions {
     ///
     /// Fails if the store is unavailable.
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
-        let key = self.submitter_key(session_id);
+        let key = tables::submitter(&self.backend.lookup, session_id);
         let now = self.backend.now();
-        let ciphertext = self.backend.records.seal(&key, &handle)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, ciphertext, Some(now + TOKEN_TTL)), now).await?;
+        self.backend.records.write(&key, Expect::Anything, &handle, Some(now + TOKEN_TTL), now).await?;
         Ok(())
     }
 
@@ -169,12 +159,8 @@ impl Submissions {
     ///
     /// Fails if the store is unavailable.
     pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
-        let now = self.backend.now();
-        Ok(self.backend.records.load(&self.submitter_key(session_id), now).await?.map(|(handle, _)| handle))
-    }
-
-    fn submitter_key(&self, session_id: &str) -> Key {
-        Key::new(self.backend.lookup.name("submitter", session_id), "submitter")
+        let key = tables::submitter(&self.backend.lookup, session_id);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(handle, _)| handle))
     }
 
     /// Acquires the submission's lease, unless it is already running or complete.
@@ -186,7 +172,7 @@ impl Submissions {
         let now = self.backend.now();
         let Submission { marker, submitter, .. } = submission;
         for _ in 0..MAX_WRITE_ATTEMPTS {
-            let expect = match self.backend.records.load::<Marker>(marker, now).await? {
+            let expect = match self.backend.records.load(marker, now).await? {
                 None => match self.count_submission(*submitter, now).await? {
                     Count::Within(_) => Expect::Absent,
                     Count::Over(_) => return Ok(SubmissionState::Unprotected),
@@ -200,9 +186,7 @@ impl Submissions {
             };
             let running = Marker::Running { until: now + LEASE_TTL };
             let expires_at = Some(now + TOKEN_TTL);
-            if let Some(revision) =
-                self.backend.records.write(marker, expect, &running, expires_at, SideEffects::default(), now).await?
-            {
+            if let Some(revision) = self.backend.records.write(marker, expect, &running, expires_at, now).await? {
                 return Ok(SubmissionState::First(Lease(revision)));
             }
         }
@@ -212,7 +196,7 @@ impl Submissions {
     async fn count_submission(&self, submitter: Submitter, now: Timestamp) -> Result<Count, InternalError> {
         match submitter {
             Submitter::Session(handle) => {
-                Ok(self.backend.store.count(&keys::submissions(handle), &DEDUPLICATION_LIMIT, now).await?)
+                Ok(self.backend.store.count(&tables::submissions(handle), &DEDUPLICATION_LIMIT, now).await?)
             }
             Submitter::Network(network) => {
                 self.backend.count_by_network(network, "submissions", &DEDUPLICATION_LIMIT, now).await
@@ -221,8 +205,7 @@ impl Submissions {
     }
 
     async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Result<Option<Vec<u8>>> {
-        let Some((Outcome(ciphertext), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await?
-        else {
+        let Some((Outcome(ciphertext), _)) = self.backend.records.load(&submission.outcome, now).await? else {
             return Ok(None);
         };
         // A cached response that fails to decrypt was written by another version. The submission still counts as done.
@@ -246,17 +229,11 @@ impl Submissions {
         if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
             let ciphertext = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
             let expires_at = Some(now + OUTCOME_TTL);
-            self.backend
-                .records
-                .write(outcome_key, Expect::Anything, &ciphertext, expires_at, SideEffects::default(), now)
-                .await?;
+            self.backend.records.write(outcome_key, Expect::Anything, &ciphertext, expires_at, now).await?;
         }
         let expires_at = Some(now + TOKEN_TTL);
         // On a conflict, the lease had expired and another request is running the submission.
-        self.backend
-            .records
-            .write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, SideEffects::default(), now)
-            .await?;
+        self.backend.records.write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, now).await?;
         Ok(())
     }
 

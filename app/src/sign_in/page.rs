@@ -5,6 +5,7 @@ use super::challenge::{Challenge, Flow, SCRIPTS, read_challenge_response, verifi
 use super::enter_code::remember_return_address;
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
+use crate::factors::email::SendReceipt;
 use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::i18n::{Message, support_contact};
@@ -21,7 +22,7 @@ use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AuthenticationResponse;
 use postern_core::factor::{is_second_factor, recovery_codes};
-use postern_core::model::{FactorStrength, KeyResponseError, Refusal, Timestamp};
+use postern_core::model::{FactorStrength, KeyResponseError, Refusal, SessionContext, Timestamp};
 
 const PAGE: Page = Page::SignIn;
 
@@ -33,6 +34,7 @@ pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(
 pub fn routes(factors: &FactorCatalog) -> Routes {
     verification_routes::<VerifyFactor>(factors, FactorStrength::Code, PAGE)
         .page(PAGE, load_page)
+        .sign_in_steps()
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
         .form::<VerifyCode>(PAGE, &[])
         .form::<ResendCode>(PAGE, &[])
@@ -78,7 +80,7 @@ async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
 
 /// Returns the address with which this browser last signed in, as long as that account knows the browser.
 async fn remembered_address(request: &RequestContext, sign_in: &SignIn) -> Result<Option<String>, InternalError> {
-    let records = &sign_in.users.backend.records;
+    let records = request.app.records();
     let https = request.app.is_https();
     let address = with_context(|parts: &Parts| address_cookie::read(records, &parts.headers, https)).flatten();
     let Some(address) = address else { return Ok(None) };
@@ -100,12 +102,9 @@ async fn send_code(address: Input) -> UiResult {
         context.session = sign_in.cancel(&context).await?;
         request.session.update(&context.session).await?;
     }
-    let context = sign_in.users.with_time_to_sign_in(&context);
-    let receipt = sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?;
-    request.session.update(&context.session).await?;
-    remember_return_address(&request, &sign_in, PAGE).await;
+    let receipt = request_code(&request, &sign_in, &context, Some(address)).await?;
     Ok(if receipt.is_for_known_addresses_only {
-        Reply::done(Outcome::CodeSentIfInvited, PAGE)
+        Reply::done(Outcome::CodeSentIfKnown, PAGE)
     } else {
         Reply::redirect(PAGE)
     })
@@ -114,14 +113,28 @@ async fn send_code(address: Input) -> UiResult {
 #[server(prefix = "/forms", endpoint = "sign-in/resend", protocol = HtmlForm)]
 async fn resend_code() -> UiResult {
     let (request, sign_in) = context::<SignIn>()?;
-    let context = sign_in.users.with_time_to_sign_in(&request.context);
-    let receipt = sign_in.email_codes.resend(&context, CodeForm::SignIn).await?;
-    request.session.update(&context.session).await?;
-    remember_return_address(&request, &sign_in, PAGE).await;
+    let receipt = request_code(&request, &sign_in, &request.context, None).await?;
     Ok(Reply::done(
-        if receipt.is_for_known_addresses_only { Outcome::CodeSentIfInvited } else { Outcome::CodeResent },
+        if receipt.is_for_known_addresses_only { Outcome::CodeSentIfKnown } else { Outcome::CodeResent },
         PAGE,
     ))
+}
+
+/// Sends a code to `address`, or else to where the last one went, in a session that lasts long enough to enter it.
+async fn request_code(
+    request: &RequestContext,
+    sign_in: &SignIn,
+    context: &SessionContext,
+    address: Option<&str>,
+) -> UiResult<SendReceipt> {
+    let context = sign_in.users.with_time_to_sign_in(context);
+    let receipt = match address {
+        Some(address) => sign_in.email_codes.send(&context, CodeForm::SignIn, address).await?,
+        None => sign_in.email_codes.resend(&context, CodeForm::SignIn).await?,
+    };
+    request.session.update(&context.session).await?;
+    remember_return_address(request, sign_in, PAGE).await;
+    Ok(receipt)
 }
 
 /// Returns to an empty address field.

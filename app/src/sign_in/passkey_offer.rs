@@ -12,7 +12,8 @@ const PAGE: Page = Page::PasskeyOffer;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
         .form::<CreatePasskey>(PAGE, &[])
         .with_summary(async |_: CreatePasskey| Ok(ActionSummary::add_factor(t!("passkey-create"))))
 }

@@ -7,20 +7,20 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::session::Notes;
+use crate::users::records::RecoveryTicket;
 use crate::users::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
-    Recipient, RecoveryTicket, SessionState, SignedIn, Users, VerificationRequest, address_factor, address_of,
-    has_address, log_result, recovery_ticket_key, restored_address, session_origin,
+    Recipient, SessionState, SignedIn, UserEdit, UserRepository, Users, VerificationRequest, accept_invitation,
+    address_factor, address_of, has_address, is_upheld, log_result, restored_address, session_origin, tables,
 };
 use postern_core::assurance;
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof, Refusal, Session,
-    SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+    Code, DeviceId, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof, Refusal,
+    Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
-use postern_core::port::Expect;
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 
@@ -44,11 +44,23 @@ pub struct PendingSignInState {
     pub needs_recovery: bool,
 }
 
+/// A sign-in to an existing account whose email code was right.
+struct EmailSignIn<'a> {
+    /// The context after the sign-in.
+    context: &'a SessionContext,
+    address: &'a EmailAddress,
+    /// The account's `sign_in_epoch` when the code was verified.
+    epoch: u64,
+    device: DeviceId,
+    link: Option<RecoveryTicket>,
+}
+
 /// Handles sign-in, step-up and recovery links.
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
     pub(super) users: Users,
+    repository: UserRepository,
     pub(super) email_codes: EmailCodes,
     pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
@@ -56,12 +68,14 @@ pub struct SignIn {
 
 impl SignIn {
     pub(crate) fn new(
+        backend: Arc<Backend>,
         users: Users,
+        repository: UserRepository,
         email_codes: EmailCodes,
         notes: Notes,
         methods: Arc<[Arc<dyn FactorMethod>]>,
     ) -> Self {
-        Self { backend: Arc::clone(&users.backend), users, email_codes, notes, methods }
+        Self { backend, users, repository, email_codes, notes, methods }
     }
 
     fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
@@ -105,25 +119,30 @@ impl SignIn {
     ///
     /// # Errors
     ///
-    /// Fails if the code is wrong or expired, or with [`Refusal::SignUpClosed`] if the address may not sign up.
+    /// Fails if the code is wrong or expired, with [`Refusal::SignUpClosed`] if the address may not sign up, and with
+    /// [`Refusal::InvitationExpired`] if its account is invited, but no longer validly.
     pub async fn verify_email_code(&self, context: &SessionContext, code: &Code) -> Result<SignInOutcome> {
         let outcome = match self.email_codes.consume(context, Purpose::SignIn, code).await {
-            Ok(address) => self.sign_in(context, address).await,
+            Ok(address) => {
+                let outcome = self.sign_in(context, address.clone()).await;
+                if let Err(UseCaseError::Refused(Refusal::AccountDisabled | Refusal::InvitationExpired)) = outcome {
+                    self.users.count_failure(context, &EMAIL, Some(&address));
+                }
+                outcome
+            }
             Err(error) => Err(error),
         };
-        self.users.audit_failure(context, &EMAIL, &outcome);
         log_result(context, &EMAIL, AuthEvent::Verified, outcome)
     }
 
     async fn sign_in(&self, context: &SessionContext, address: EmailAddress) -> Result<SignInOutcome> {
         let now = self.backend.now();
-        let Some(found) = self.users.index.find_by_address(&address, now).await? else {
+        let Some(found) = self.repository.find_by_address(&address, now).await? else {
             return self.sign_up(context, address, now).await.map(SignInOutcome::SignedIn);
         };
         if found.user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
-        self.users.index.renew_entries(found.id, &found.user, now).await?;
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let link = self.presented_recovery_link(context, &found).await?;
         if assurance::requires_second_factor(&found.user)
@@ -137,57 +156,82 @@ impl SignIn {
         }
         let signed_in_context = self.users.account_context(context, found.id, now);
         let device = self.users.new_device(found.id);
-        let update = self.users.update_account(found.id, |user, tx| {
-            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(user, tx.now));
-            let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
-            let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_context) });
-            let entry =
-                SessionEntry { origin, ..session_entry(&signed_in_context, user.find_by_kind(&EMAIL), tx.now)? };
-            let new_session = NewAccountSession::new(entry, epoch, device);
-            // Recheck, because a second factor may have been added or the email address changed concurrently.
-            let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
-            if !may_sign_in || !has_address(user, &address)? || !new_session.is_valid(user) {
-                return Err(Refusal::NoSignIn.into());
+        let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, link };
+        let mut tx = self.backend.begin();
+        let is_new = loop {
+            let mut edit = self.users.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
+            let is_new = self.open_session(&mut tx, &mut edit, &attempt).await?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                break is_new;
             }
-            if is_recovery {
-                assurance::redeem_recovery_link(user, tx.now);
-            }
-            self.users.open_session(user, &signed_in_context, &new_session, tx)?;
-            if is_recovery {
-                // Send the recovery notification instead of the new-browser notification.
-                tx.notifications.clear();
-                return tx.record(user, &signed_in_context, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
-            }
-            tx.log(user, &signed_in_context, &EMAIL, EventKind::SignedIn)
-        });
-        update.await?;
+        };
         let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), ..signed_in }))
+        Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), is_new, ..signed_in }))
+    }
+
+    /// Opens the session of a sign-in that needs no second factor. Returns whether it is the account's first.
+    async fn open_session(
+        &self,
+        tx: &mut Transaction<'_>,
+        UserEdit { user, effects, .. }: &mut UserEdit<'_>,
+        attempt: &EmailSignIn<'_>,
+    ) -> Result<bool> {
+        let context = attempt.context;
+        let is_recovery = match &attempt.link {
+            Some(ticket) => is_valid_link(tx, ticket, user).await?,
+            None => false,
+        };
+        let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
+        let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context) });
+        let entry = SessionEntry { origin, ..session_entry(context, user.find_by_kind(&EMAIL), tx.now)? };
+        let new_session = NewAccountSession::new(entry, attempt.epoch, attempt.device);
+        // Recheck, because a second factor may have been added or the email address changed concurrently.
+        let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
+        if !may_sign_in || !has_address(user, attempt.address)? || !new_session.is_valid(user) {
+            return Err(Refusal::NoSignIn.into());
+        }
+        let account = user.account.as_mut().ok_or(Refusal::NoSignIn)?;
+        let is_first = accept_invitation(tx, account).await?;
+        if is_first {
+            account.language = context.browser.language;
+        }
+        if is_recovery {
+            assurance::redeem_recovery_link(user, tx.now);
+        }
+        self.users.open_session(user, context, &new_session, effects)?;
+        if is_first || is_recovery {
+            // Replaces the notification about a new browser.
+            effects.notifications.clear();
+            let change = if is_first { AccountChange::Created } else { AccountChange::RecoveryLinkRedeemed };
+            effects.record(user, context, &EMAIL, &change)?;
+        } else {
+            effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
+        }
+        Ok(is_first)
     }
 
     /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
-        // Derive the account ID from the session, so that a retry can reuse a failed attempt's address reservation.
-        let visitor = context.session.handle;
-        let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.normalized().as_bytes()]);
-        let id = UserId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
+        let id: UserId = self.backend.entropy.id();
         let signed_in_context = self.users.account_context(context, id, now);
         let device = self.users.new_device(id);
-        let account = self.users.prepare_account(id, &address, context.browser.language, now).await?;
-        let mut user = User { account: Some(account), ..User::default() };
-        user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-        let new_session =
-            NewAccountSession::new(session_entry(&signed_in_context, user.find_by_kind(&EMAIL), now)?, 0, device);
-        let mut tx = self.users.transaction(now);
-        self.users.open_session(&mut user, &signed_in_context, &new_session, &mut tx)?;
-        // Skip the new-browser notification on sign-up.
-        tx.notifications.clear();
-        tx.record(&user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
-        let (effects, after_commit) = tx.finish(id)?;
-        let written = self.users.write(&signed_in_context, &user, Expect::Absent, effects, now).await?;
-        written.ok_or(InternalError::Contended)?;
-        self.users.after_commit(after_commit, now).await;
-        self.users.invitations.accept(&address).await;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.create(&mut tx, id);
+            let UserEdit { user, effects, .. } = &mut edit;
+            user.account = Some(self.users.admit(&mut tx, id, &address, context.browser.language).await?);
+            user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+            let entry = session_entry(&signed_in_context, user.find_by_kind(&EMAIL), now)?;
+            self.users.open_session(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
+            // Replaces the notification about a new browser.
+            effects.notifications.clear();
+            effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                break;
+            }
+        }
         let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
         Ok(SignedIn { address: Some(address), is_new: true, ..signed_in })
     }
@@ -290,7 +334,7 @@ impl SignIn {
         now: Timestamp,
     ) -> Result<Vec<Choice>> {
         let mut choices = Vec::new();
-        for method in self.users.factors.by_strength() {
+        for method in self.users.factors().by_strength() {
             choices.extend(self.choice(context, account, user, method.kind(), now).await?);
         }
         Ok(choices)
@@ -331,7 +375,7 @@ impl SignIn {
         context: &SessionContext,
         address: &EmailAddress,
     ) -> Result<bool, InternalError> {
-        let found = self.users.index.find_by_address(address, self.backend.now()).await?;
+        let found = self.repository.find_by_address(address, self.backend.now()).await?;
         let account = found.and_then(|found| found.user.account);
         Ok(account.is_some_and(|account| context.browser.devices.iter().any(|device| account.is_known_device(*device))))
     }
@@ -352,11 +396,11 @@ impl SignIn {
     ///
     /// [`Refusal::LinkExpired`] if the link is invalid, used, replaced or expired.
     pub async fn read_recovery_link(&self, text: &str) -> Result<EmailAddress> {
-        let ticket: RecoveryTicket =
-            self.users.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::LinkExpired)?;
-        let found = self.users.repository.load(ticket.user, self.backend.now()).await?;
-        let (user, _) =
-            found.filter(|(user, _)| ticket.is_valid(user, self.backend.now())).ok_or(Refusal::LinkExpired)?;
+        let ticket = self.backend.open_link(&tables::recovery_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        if !is_valid_link(&mut self.backend.begin(), &ticket, &user).await? {
+            return Err(Refusal::LinkExpired.into());
+        }
         Ok(address_of(&user)?.ok_or(Refusal::LinkExpired)?)
     }
 
@@ -381,10 +425,15 @@ impl SignIn {
             return Ok(None);
         }
         let text: Option<String> = self.notes.get(context, RECOVER).await?;
-        let ticket =
-            text.and_then(|text| self.users.links.open_ticket::<RecoveryTicket>(&recovery_ticket_key(), &text));
-        Ok(ticket.filter(|ticket| ticket.user == found.id && ticket.is_valid(&found.user, self.backend.now())))
+        let ticket = text.and_then(|text| self.backend.open_link(&tables::recovery_ticket(), &text));
+        let Some(ticket) = ticket.filter(|ticket| ticket.user == found.id) else { return Ok(None) };
+        Ok(is_valid_link(&mut self.backend.begin(), &ticket, &found.user).await?.then_some(ticket))
     }
+}
+
+/// Returns whether a recovery link is the account's current one, and its issuer has not withdrawn it.
+async fn is_valid_link(tx: &mut Transaction<'_>, ticket: &RecoveryTicket, user: &User) -> Result<bool, InternalError> {
+    Ok(ticket.is_current(user, tx.now) && is_upheld(tx, ticket.link.issuer).await?)
 }
 
 /// Builds the session entry for the account record, marking the email factor as verified.

@@ -7,8 +7,9 @@ use crate::ui::{ErrorPage, ReturnAddress, current_session};
 
 pub fn routes() -> Routes {
     Routes::new()
-        .public_page(Page::SessionEnded, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
         .page(Page::SignOut, load_sign_out_page)
+        .sign_in_steps()
+        .public_page(Page::SessionEnded, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
         .form_with::<BeginSession>(SessionPolicy::Optional)
         .form::<EndSession>(Page::SessionEnded, &[])
         .form::<SignOut>(Page::SignIn, &[])
@@ -68,5 +69,5 @@ async fn end_session() -> UiResult {
 #[server(prefix = "/forms", endpoint = "sign-out", protocol = HtmlForm)]
 async fn sign_out() -> UiResult {
     request()?.start_over().await?;
-    Ok(Reply::done(Outcome::SignedOut, Page::SignIn))
+    Ok(Reply::done(Outcome::SignedOut, Page::SignIn).signed_out())
 }

@@ -20,7 +20,9 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, PAGE).page(PAGE, load_page)
+    verification_routes::<VerifyFactor>(factors, FactorStrength::Mail, PAGE)
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
 }
 
 async fn load_page() -> UiResult {
@@ -91,11 +93,12 @@ async fn resume(request: &RequestContext) -> Reply {
         return Reply::redirect(PAGE);
     }
     metrics::best_effort("intent", pending.delete(request).await);
+    let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
     let RefusedForm { path, page, echoed, .. } = pending.form;
     if page.opens_application() {
         return continue_without_form();
     }
-    let mut flash = FlashMessage::new(FlashContent::Done(Outcome::SteppedUp), echoed);
+    let mut flash = FlashMessage::new(FlashContent::Done(outcome), echoed);
     flash.form = Some(path);
     Reply::flash(flash, page)
 }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use super::keys;
+use super::tables;
 use crate::backend::Backend;
-use postern_core::engine::{InternalError, Result, UseCaseError};
+use postern_core::engine::{InternalError, RecordKey, Result, UseCaseError};
 use postern_core::factor::{Notice, email_code};
 use postern_core::metrics;
 use postern_core::model::{
@@ -60,15 +60,16 @@ impl ActivityLog {
         category: ActivityCategory,
         expires_at: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let log = keys::activity(user, category);
+        let log = tables::activity(user, category);
         let value = self.backend.records.seal(&log, event)?;
-        Ok(LogEntry { log, value, capacity: category.capacity(), expires_at: Some(expires_at) })
+        Ok(LogEntry { log: log.untyped(), value, capacity: category.capacity(), expires_at: Some(expires_at) })
     }
 
     /// Returns a user's events, newest first. The caller must authorise access.
     pub(crate) async fn list(&self, id: UserId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
-        let logs = ActivityCategory::ALL.map(|category| keys::activity(id, category));
-        let entries_per_log = self.backend.store.recent_each(&logs, ActivityCategory::MAX_CAPACITY, now).await?;
+        let logs = ActivityCategory::ALL.map(|category| tables::activity(id, category));
+        let keys = logs.each_ref().map(RecordKey::untyped);
+        let entries_per_log = self.backend.store.recent_each(&keys, ActivityCategory::MAX_CAPACITY, now).await?;
         let mut events = Vec::new();
         for (log, entries) in logs.iter().zip(entries_per_log) {
             for ciphertext in entries {

@@ -4,6 +4,7 @@
 use std::hash::{BuildHasher as _, RandomState};
 use std::sync::{Mutex, PoisonError};
 
+use postern_core::engine::InternalError;
 use postern_core::port::Key;
 
 /// Cache capacity in records.
@@ -16,6 +17,7 @@ const MAX_BYTES: usize = 4096;
 pub(crate) struct RecordCache<T> {
     slots: Box<[Mutex<Slot<T>>]>,
     hasher: RandomState,
+    is_kept: fn(&T) -> bool,
 }
 
 /// Boxed, so that an empty cache takes little memory.
@@ -29,13 +31,39 @@ struct Entry<T> {
 
 impl<T> Default for RecordCache<T> {
     fn default() -> Self {
-        Self { slots: (0..SLOTS).map(|_| Mutex::default()).collect(), hasher: RandomState::new() }
+        Self::keeping(|_| true)
+    }
+}
+
+impl<T> RecordCache<T> {
+    /// Returns a cache for only the records that `is_kept` selects.
+    pub fn keeping(is_kept: fn(&T) -> bool) -> Self {
+        Self { slots: (0..SLOTS).map(|_| Mutex::default()).collect(), hasher: RandomState::new(), is_kept }
     }
 }
 
 impl<T: Clone> RecordCache<T> {
-    /// Returns the cached content if both key and ciphertext match.
-    pub fn get(&self, key: &Key, ciphertext: &[u8]) -> Option<T> {
+    /// Returns the content of a record, and calls `open` to decrypt it unless both key and ciphertext are cached.
+    ///
+    /// # Errors
+    /// Returns the error of `open`.
+    pub fn get_or_open(
+        &self,
+        key: &Key,
+        ciphertext: Vec<u8>,
+        open: impl FnOnce(&[u8]) -> Result<T, InternalError>,
+    ) -> Result<T, InternalError> {
+        if let Some(content) = self.get(key, &ciphertext) {
+            return Ok(content);
+        }
+        let content = open(&ciphertext)?;
+        if (self.is_kept)(&content) {
+            self.insert(key, ciphertext, &content);
+        }
+        Ok(content)
+    }
+
+    fn get(&self, key: &Key, ciphertext: &[u8]) -> Option<T> {
         self.with_slot(key, |slot| {
             let entry = slot.as_ref().filter(|entry| entry.ciphertext == ciphertext && entry.key == *key)?;
             Some(entry.content.clone())
@@ -43,7 +71,7 @@ impl<T: Clone> RecordCache<T> {
     }
 
     /// Caches a decrypted record, unless it exceeds `MAX_BYTES`.
-    pub fn insert(&self, key: &Key, ciphertext: Vec<u8>, content: &T) {
+    fn insert(&self, key: &Key, ciphertext: Vec<u8>, content: &T) {
         if ciphertext.len() <= MAX_BYTES {
             let entry = Entry { key: key.clone(), ciphertext, content: content.clone() };
             self.with_slot(key, |slot| *slot = Some(Box::new(entry)));
@@ -69,8 +97,8 @@ mod tests {
     #[test]
     fn cache_hit_requires_same_key_and_latest_ciphertext() {
         let cache = RecordCache::default();
-        let ada = Key::new("ada", "holder");
-        let bob = Key::new("bob", "holder");
+        let ada = Key::new("ada", "user");
+        let bob = Key::new("bob", "user");
         cache.insert(&ada, vec![1], &"Ada");
         assert_eq!(cache.get(&ada, &[1]), Some("Ada"));
         // An attacker with write access to the store could copy one account's record over another's.
@@ -84,7 +112,7 @@ mod tests {
     #[test]
     fn cache_limits_entry_count_and_size() {
         let cache = RecordCache::default();
-        let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "holder")).collect();
+        let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "user")).collect();
         for key in &keys {
             cache.insert(key, vec![0; MAX_BYTES], &());
         }

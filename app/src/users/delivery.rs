@@ -42,10 +42,10 @@ impl Recipient<'_> {
         users: &Users,
         update: impl Fn(&FactorState, Timestamp) -> Result<FactorState>,
     ) -> Result<()> {
-        let updated = users.update_account(self.account, |user, tx| {
+        let updated = users.update_account(self.account, |user, effects| {
             let factor =
                 user.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
-            factor.state = update(&factor.state, tx.now)?;
+            factor.state = update(&factor.state, effects.now)?;
             Ok(())
         });
         updated.await

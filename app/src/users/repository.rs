@@ -1,30 +1,45 @@
-//! Read access to [`User`] records.
+//! Read access to visitors and accounts.
 
 use std::sync::Arc;
 
 use super::cache::RecordCache;
-use super::keys;
+use super::state::has_address;
+use super::tables;
+use super::unique::credentials;
 use crate::backend::Backend;
-use postern_core::engine::InternalError;
-use postern_core::model::{Account, Timestamp, User, UserId};
-use postern_core::port::{Key, LoadedRecord, Revision};
+use postern_core::assurance;
+use postern_core::engine::{InternalError, RecordKey, Transaction};
+use postern_core::model::{DeviceId, EmailAddress, Issuer, Timestamp, User, UserId, UserName};
+use postern_core::port::{LoadedRecord, Revision};
 
-/// Loads [`User`] records, with a cache of decrypted accounts.
+/// The id that is loaded when a lookup finds none, so that its duration does not reveal who has an account.
+const DUMMY_ID: [u8; 16] = [0; 16];
+
+/// An account and its id.
+pub(crate) struct FoundAccount {
+    pub id: UserId,
+    pub user: User,
+}
+
+/// Loads users, and finds accounts by their unique keys. Clones share a cache of decrypted accounts.
 #[derive(Clone)]
 pub struct UserRepository {
-    pub(super) backend: Arc<Backend>,
-    pub(super) account_cache: Arc<RecordCache<User>>,
+    backend: Arc<Backend>,
+    cache: Arc<RecordCache<User>>,
 }
 
 impl UserRepository {
     pub(crate) fn new(backend: Arc<Backend>) -> Self {
-        Self { account_cache: Arc::default(), backend }
+        // Visitors are not cached, because anonymous requests could otherwise evict accounts.
+        Self { backend, cache: Arc::new(RecordCache::keeping(|user: &User| user.account.is_some())) }
     }
 
-    /// Returns the inactivity expiry for an account last used at `now`, or `None` if it never expires.
-    pub(crate) fn account_expiry(&self, user: &User, now: Timestamp) -> Option<Timestamp> {
-        let is_permanent = user.account.as_ref().is_some_and(Account::is_permanent);
-        self.backend.settings.unused_account_ttl.filter(|_| !is_permanent).map(|ttl| now + ttl)
+    pub(crate) async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
+        let key = tables::user(id);
+        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
+            return Ok(None);
+        };
+        Ok(Some((self.decrypt(&key, value)?, revision)))
     }
 
     /// Loads a [`User`], defaulting to an empty record.
@@ -32,24 +47,111 @@ impl UserRepository {
         Ok(self.load(id, now).await?.map(|(user, _)| user).unwrap_or_default())
     }
 
-    pub(crate) async fn load(&self, id: UserId, now: Timestamp) -> Result<Option<(User, Revision)>, InternalError> {
-        let key = keys::user(id);
-        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
-            return Ok(None);
-        };
-        Ok(Some((self.decrypt(&key, value)?, revision)))
+    /// Loads accounts in one round trip. Deleted ones are left out, and so are corrupt ones, which are logged.
+    pub(crate) async fn load_accounts(&self, ids: &[UserId]) -> Result<Vec<FoundAccount>, InternalError> {
+        let keys: Vec<_> = ids.iter().map(|id| tables::user(*id).untyped()).collect();
+        let mut accounts = Vec::new();
+        for (&id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+            let user = record.map(|record| self.backend.records.open(&tables::user(id), &record.value)).transpose();
+            let user = InternalError::skip_unreadable(user)?.filter(|user| user.account.is_some());
+            accounts.extend(user.map(|user| FoundAccount { id, user }));
+        }
+        Ok(accounts)
     }
 
     /// Decrypts a record that the caller has loaded.
-    pub(crate) fn decrypt(&self, key: &Key, ciphertext: Vec<u8>) -> Result<User, InternalError> {
-        if let Some(user) = self.account_cache.get(key, &ciphertext) {
-            return Ok(user);
-        }
-        let user: User = self.backend.records.open(key, &ciphertext)?;
-        // Visitors are not cached, because anonymous requests could otherwise evict accounts.
-        if user.account.is_some() {
-            self.account_cache.insert(key, ciphertext, &user);
-        }
-        Ok(user)
+    pub(crate) fn decrypt(&self, key: &RecordKey<User>, ciphertext: Vec<u8>) -> Result<User, InternalError> {
+        self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext))
     }
+
+    /// Removes a deleted user from memory.
+    pub(super) fn forget(&self, id: UserId) {
+        self.cache.remove(&tables::user(id));
+    }
+
+    /// Returns the account that has an address now. Hits and misses take the same number of round trips.
+    pub(crate) async fn find_by_address(
+        &self,
+        address: &EmailAddress,
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        let id = self.backend.records.load(&key, now).await?.map_or(UserId::from(DUMMY_ID), |(entry, _)| entry.user);
+        let user = self.load_or_default(id, now).await?;
+        Ok((user.account.is_some() && has_address(&user, address)?).then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns the account that has a security key. Hits and misses take the same number of round trips.
+    pub(crate) async fn find_by_credential(
+        &self,
+        credential: &[u8],
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let key = tables::credential(&self.backend.lookup, credential);
+        let id = self.backend.records.load(&key, now).await?.map_or(UserId::from(DUMMY_ID), |(entry, _)| entry.user);
+        let user = self.load_or_default(id, now).await?;
+        let has_key = user.account.is_some() && credentials(&user).any(|other| other == credential);
+        Ok(has_key.then_some(FoundAccount { id, user }))
+    }
+
+    /// Returns the id of the account that has or had a user name.
+    pub(crate) async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
+        let key = tables::user_name(&self.backend.lookup, name);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(id, _)| id))
+    }
+
+    /// Returns the account that has, can restore or reserves an address. It may have been deleted.
+    pub(crate) async fn address_owner(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<Option<UserId>, InternalError> {
+        Ok(tx.get(&tables::address(&self.backend.lookup, &address.normalized())).await?.map(|entry| entry.user))
+    }
+
+    /// Returns whether an address stays taken although its account has given it up or was deleted.
+    pub(crate) async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.is_some_and(|(entry, _)| entry.is_reserved))
+    }
+
+    /// Returns whether an address belongs to an account, or is reserved for one.
+    pub(crate) async fn has_account(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.find_by_address(address, now).await?.is_some() || self.is_reserved(address).await?)
+    }
+
+    /// Returns whether an address belongs to a disabled account, or is reserved for one.
+    pub(crate) async fn is_disabled(&self, address: &EmailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        let key = tables::address(&self.backend.lookup, &address.normalized());
+        let Some((entry, _)) = self.backend.records.load(&key, now).await? else { return Ok(false) };
+        Ok(self.load_or_default(entry.user, now).await?.is_disabled())
+    }
+
+    /// Returns whether the store remembers the removal of a security key.
+    pub(crate) async fn is_removed(&self, credential: &[u8], now: Timestamp) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load(&tables::credential(&self.backend.lookup, credential), now).await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_removed))
+    }
+
+    /// Returns the first id from the device cookie that is known to the account with this address.
+    pub(crate) async fn known_device(
+        &self,
+        address: &EmailAddress,
+        devices: &[DeviceId],
+        now: Timestamp,
+    ) -> Result<Option<DeviceId>, InternalError> {
+        let account = self.find_by_address(address, now).await?.and_then(|found| found.user.account);
+        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.is_known_device(*device))))
+    }
+
+    /// Returns whether an invitation was sent so recently that it may still be valid.
+    pub(crate) async fn has_recent_invitations(&self) -> Result<bool, InternalError> {
+        Ok(self.backend.store.load(&tables::last_invitation(), self.backend.now()).await?.is_some())
+    }
+}
+
+/// Returns whether an invitation or a recovery link still has the backing of its issuer, if it has one.
+pub(crate) async fn is_upheld(tx: &mut Transaction<'_>, issuer: Option<Issuer>) -> Result<bool, InternalError> {
+    let Some(issuer) = issuer else { return Ok(true) };
+    Ok(assurance::upholds(tx.get(&tables::user(issuer.account)).await?.as_ref(), issuer))
 }

@@ -3,29 +3,33 @@
 use std::time::Duration;
 
 use super::activity::{AuthEvent, log};
-use super::index::FoundAccount;
-use super::keys;
+use super::edit::UserEdit;
+use super::effects::Effects;
+use super::repository::FoundAccount;
 use super::service::Users;
 use super::state::{SessionState, has_address, is_superseded};
-use super::transaction::Transaction;
+use super::tables;
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::email::AccountChange;
 use crate::email::DemoOutbox;
 use postern_core::assurance::level;
-use postern_core::engine::{InternalError, Result};
+use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    DeviceId, EmailAddress, EventKind, FactorStrength, FormerAddress, Network, OpenedApplications, PendingSignIn,
-    Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp,
-    TrustedBrowser, User, UserId,
+    ActionCounts, DeviceId, EmailAddress, EventKind, FactorStrength, FormerAddress, Network, OpenedApplications,
+    PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin,
+    Timestamp, TrustedBrowser, User, UserId,
 };
-use postern_core::port::{Count, Expect, SideEffects, Window};
+use postern_core::port::{Count, Expect, Window};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
 /// Per-network rate limit on new sessions.
 const SESSION_RATE_LIMIT: Window = Window { limit: 120, span: Duration::from_mins(1) };
+
+/// The path of recovery links. Also names the session note that holds the token until the email code is verified.
+pub(crate) const RECOVER: &str = "/recover";
 
 /// Parameters for creating a signed-in session.
 pub struct NewAccountSession {
@@ -104,26 +108,38 @@ impl Users {
             return Ok(());
         }
         let id = state.session.user;
-        let now = state.now;
         let write = async {
-            let key = keys::user(id);
-            let mut update = self.backend.records.update(&key, now);
-            while let Some(mut user) = update.load::<User>().await?
-                && remember(&mut user)
+            let mut tx = self.backend.begin();
+            while let Some(mut edit) = self.edit(&mut tx, id).await?
+                && remember(&mut edit.user)
             {
-                let actor = Actor::account(access.by, id, &user);
-                let event = AuditEvent {
+                let actor = Actor::account(access.by, id, &edit.user);
+                let event = self.recorders.audit.event(Action::ApplicationOpened, actor, Some(access.network));
+                edit.effects.audit.push(AuditEvent {
                     application: Some(access.application.to_owned()),
                     level: Some(access.level.number()),
-                    ..self.audit.event(Action::ApplicationOpened, actor, Some(access.network)).about(id, &user)
-                };
-                if self.audit.write(&update, &user, self.repository.account_expiry(&user, now), Some(event)).await? {
+                    ..event.about(id, &edit.user)
+                });
+                self.save_last_use(&mut tx, edit).await?;
+                if tx.commit().await? {
                     break;
                 }
             }
             Ok(())
         };
         self.backend.check_last_use_write(Box::pin(write).await)
+    }
+
+    /// Like [`Self::save`], for a change that cannot be refused: it touches no unique key and is no limited action.
+    pub(crate) async fn save_last_use(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: UserEdit<'_>,
+    ) -> Result<(), InternalError> {
+        match self.save(tx, edit).await {
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
+        }
     }
 
     /// Creates an anonymous session.
@@ -197,15 +213,28 @@ impl Users {
             self.sign_out(context).await?;
         } else {
             let now = self.backend.now();
-            self.purge(context.session.user, now).await?;
+            self.purge_visitor(context.session.user).await?;
             self.purge_sessions(&[context.session.handle], now).await;
         }
         metrics::count_session_end(context.session.kind);
         Ok(())
     }
 
-    /// Deletes leftover per-session data. Failures are only logged.
-    pub(crate) async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
+    async fn purge_visitor(&self, id: UserId) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        self.purge(&mut tx, id);
+        tx.commit().await.map(drop)
+    }
+
+    /// Calls [`Self::purge_sessions`] once the transaction has ended the sessions.
+    pub(super) fn purge_sessions_after(&self, tx: &mut Transaction<'_>, handles: Vec<SessionHandle>) {
+        let users = self.clone();
+        let now = tx.now;
+        tx.after_commit(async move { users.purge_sessions(&handles, now).await });
+    }
+
+    /// Deletes what ended sessions have left, which would otherwise expire. Failures are only logged.
+    async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
         for handle in handles {
             metrics::best_effort("session cleanup", self.purge_session(*handle, now).await);
         }
@@ -213,11 +242,13 @@ impl Users {
 
     /// Deletes the session's email codes, attempt counters and demo outbox. Its email rate limit is left to expire.
     async fn purge_session(&self, handle: SessionHandle, now: Timestamp) -> Result<(), InternalError> {
+        let mut tx = Transaction::new(&self.backend.records, now);
         for purpose in email_code::Purpose::ALL {
-            self.backend.store.delete(&keys::email_code(handle, purpose), Expect::Anything, now).await?;
-            self.backend.store.reset_attempts(&keys::email_code_attempts(handle, purpose)).await?;
+            tx.delete(&tables::email_code(handle, purpose));
+            tx.reset_attempts(tables::email_code_attempts(handle, purpose));
         }
-        self.clear_log(DemoOutbox::key(handle), now).await
+        tx.clear_log(DemoOutbox::key(handle));
+        tx.commit().await.map(drop)
     }
 
     /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for
@@ -238,7 +269,11 @@ impl Users {
             origin.seen_at = now;
             origin.network = context.network.to_string();
             // After a conflict or on a full disk, a later request updates the time. The session can only end sooner.
-            let written = self.write(context, &user, Expect::Revision(revision), SideEffects::default(), now).await;
+            let id = context.session.user;
+            let mut tx = Transaction::new(&self.backend.records, now);
+            tx.expect(&tables::user(id), Expect::Revision(revision));
+            Box::pin(self.save_last_use(&mut tx, self.edit_of(id, user.clone(), now))).await?;
+            let written = tx.commit().await;
             self.backend.check_last_use_write(written)?;
         }
         Ok(Some(self.session_state(context, user, now)))
@@ -279,13 +314,12 @@ impl Users {
     }
 
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
-    pub(crate) async fn prepare_passkey_session(
+    pub(crate) fn prepare_passkey_session(
         &self,
         context: &SessionContext,
         found: &FoundAccount,
         now: Timestamp,
-    ) -> Result<(SessionContext, NewAccountSession)> {
-        self.index.renew_entries(found.id, &found.user, now).await?;
+    ) -> (SessionContext, NewAccountSession) {
         let signed_in_context = self.account_context(context, found.id, now);
         let entry = SessionEntry {
             handle: signed_in_context.session.handle,
@@ -294,7 +328,7 @@ impl Users {
         };
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
-        Ok((signed_in_context, NewAccountSession { by_passkey: true, ..new_session }))
+        (signed_in_context, NewAccountSession { by_passkey: true, ..new_session })
     }
 
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
@@ -329,17 +363,20 @@ impl Users {
         user: &mut User,
         signed_in_context: &SessionContext,
         new_session: &NewAccountSession,
-        tx: &mut Transaction<'_>,
+        effects: &mut Effects<'_>,
     ) -> Result<()> {
         if user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
+        }
+        if user.is_invited() {
+            return Err(Refusal::InvitationExpired.into());
         }
         if let Some(proof) = new_session.entry.proofs.iter().find(|proof| proof.strength == FactorStrength::Mail)
             && let Some(email) = user.find_by_kind_mut(&EMAIL)
         {
             email.last_used_at = email.last_used_at.max(Some(proof.at));
         }
-        let now = tx.now;
+        let now = effects.now;
         let timeouts = self.backend.settings.session_timeouts;
         user.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
         user.add_session(new_session.entry.clone());
@@ -374,7 +411,10 @@ impl Users {
             });
         }
         let is_new = account.renew_device(&signed_in_context.browser.devices, new_session.device);
-        if is_new { tx.notify(user, signed_in_context, &AccountChange::SignedIn) } else { Ok(()) }
+        if is_new {
+            effects.notify(user, signed_in_context, &AccountChange::SignedIn)?;
+        }
+        Ok(())
     }
 
     /// Deletes the pre-sign-in anonymous record, and returns the new session and device cookie IDs.
@@ -388,8 +428,8 @@ impl Users {
         if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
             // Most anonymous users have no record, in which case there is nothing else to purge.
             let visitor = context.session.user;
-            let purged = match self.backend.store.delete(&keys::user(visitor), Expect::Anything, now).await {
-                Ok(true) => self.purge(visitor, now).await,
+            let purged = match self.backend.store.delete(&tables::user(visitor), Expect::Anything, now).await {
+                Ok(true) => self.purge_visitor(visitor).await,
                 Ok(false) => Ok(()),
                 Err(error) => Err(error.into()),
             };
@@ -413,7 +453,7 @@ impl Users {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, context: &SessionContext) -> Result<()> {
         let now = self.backend.now();
-        self.update(context, |user, tx| {
+        self.update(context, |user, effects| {
             let device = user.session_origin(context.session.handle).and_then(|origin| origin.device);
             let is_left_behind = |origin: &SessionOrigin| {
                 origin.device == device && !self.backend.settings.session_timeouts.is_live(origin, now)
@@ -421,7 +461,7 @@ impl Users {
             user.sessions.retain(|session| {
                 session.handle != context.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
             });
-            tx.log(user, context, &EMAIL, EventKind::SignedOut)
+            Ok(effects.log(user, context, &EMAIL, EventKind::SignedOut)?)
         })
         .await?;
         self.purge_sessions(&[context.session.handle], now).await;
@@ -458,5 +498,6 @@ pub(crate) fn session_origin(signed_in_context: &SessionContext) -> SessionOrigi
         grants_until: None,
         device: None,
         generation: signed_in_context.session.generation,
+        actions: ActionCounts::default(),
     }
 }

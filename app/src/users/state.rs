@@ -209,9 +209,12 @@ pub fn set_address(
     Ok(new_id)
 }
 
-/// Remembers the current address of an account, which is about to be replaced.
+/// Remembers the current address of an account, which is about to be replaced. That of an invited account was never
+/// shown to be its person's.
 pub(super) fn add_address_to_history(user: &mut User) -> Result<(), Unreadable> {
-    if let (Some(address), Some(account)) = (address_of(user)?, &mut user.account) {
+    if let (Some(address), Some(account)) = (address_of(user)?, &mut user.account)
+        && account.invitation.is_none()
+    {
         account.add_to_address_history(address);
     }
     Ok(())

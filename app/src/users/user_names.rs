@@ -1,123 +1,65 @@
-//! Keeps user names unique. The name of an account stays taken for ever, because applications identify people by it.
+//! Finds free user names. Once an account has signed in, its name stays taken for ever, because applications identify
+//! people by it.
 
-use std::sync::Arc;
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
+use postern_core::model::{EmailAddress, UserId, UserName};
 
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
-use postern_core::model::{EmailAddress, Timestamp, UserId, UserName};
-use postern_core::port::{Key, SideEffects};
-use serde::{Deserialize, Serialize};
-
-use super::invitations::InvitationRecord;
+use super::tables;
 use crate::backend::Backend;
 
 /// The highest suffix that is tried in order. Further ones are random.
 const MAX_COUNTED_SUFFIX: u32 = 9;
 
-#[derive(PartialEq, Eq, Serialize, Deserialize)]
-enum Owner {
-    Account(UserId),
-    /// The normalised address of an invitation.
-    Invitee(String),
+/// Returns whether the account `id` can have a name. The commit fails if somebody takes it meanwhile.
+pub(crate) async fn is_available(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    name: &UserName,
+    id: UserId,
+) -> Result<bool, InternalError> {
+    Ok(tx.get(&tables::user_name(&backend.lookup, name)).await?.is_none_or(|owner| owner == id))
 }
 
-#[derive(Clone)]
-pub(crate) struct UserNames {
-    backend: Arc<Backend>,
+/// Returns an available name for the account `id`. Applications trust user names, so it is derived from the address
+/// only if the organisation vouches for the person, by an administrator's invitation or by its domain. Otherwise it is
+/// random.
+pub(crate) async fn generate(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    address: &EmailAddress,
+    is_invited_by_administrator: bool,
+) -> Result<UserName, InternalError> {
+    let is_vouched_for = is_invited_by_administrator || is_at_own_domain(backend, address);
+    for attempt in 1..MAX_WRITE_ATTEMPTS {
+        let name = if is_vouched_for { derive(backend, address, attempt) } else { random(backend) };
+        if is_available(backend, tx, &name, id).await? {
+            return Ok(name);
+        }
+    }
+    Err(InternalError::Contended)
 }
 
-impl UserNames {
-    pub const fn new(backend: Arc<Backend>) -> Self {
-        Self { backend }
-    }
+fn is_at_own_domain(backend: &Backend, address: &EmailAddress) -> bool {
+    let settings = &backend.settings;
+    settings.sign_up.domains().chain(&settings.domains).any(|domain| domain.matches(&address.normalized()))
+}
 
-    fn key(&self, name: &UserName) -> Key {
-        Key::new(self.backend.lookup.name("user name", name.as_str()), "account-of-name")
-    }
+pub(super) fn random(backend: &Backend) -> UserName {
+    let mut bytes = [0; 6];
+    backend.entropy.fill(&mut bytes);
+    UserName::random(bytes)
+}
 
-    async fn owner(&self, name: &UserName) -> Result<Option<Owner>, InternalError> {
-        Ok(self.backend.records.load(&self.key(name), self.backend.now()).await?.map(|(owner, _)| owner))
-    }
-
-    /// Returns the id of the account that has or had this name.
-    pub async fn find(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
-        Ok(if let Some(Owner::Account(id)) = self.owner(name).await? { Some(id) } else { None })
-    }
-
-    /// Returns whether an invitation for `address` could have this name.
-    pub async fn is_available(&self, name: &UserName, address: &EmailAddress) -> Result<bool, InternalError> {
-        Ok(self.owner(name).await?.is_none_or(|owner| owner == Owner::Invitee(address.normalized())))
-    }
-
-    /// Reserves a name for an invitation. Returns `false` if it is taken.
-    pub async fn reserve(
-        &self,
-        name: &UserName,
-        address: &EmailAddress,
-        until: Timestamp,
-    ) -> Result<bool, InternalError> {
-        self.take(name, address, &Owner::Invitee(address.normalized()), Some(until)).await
-    }
-
-    /// Gives a new account a name. Applications trust user names, so it is the one in the invitation, or one derived
-    /// from the address, only if the organisation vouches for the person. Otherwise it is random.
-    pub async fn claim(
-        &self,
-        id: UserId,
-        address: &EmailAddress,
-        invitation: Option<&InvitationRecord>,
-    ) -> Result<UserName, InternalError> {
-        let is_vouched_for =
-            invitation.is_some_and(InvitationRecord::is_from_administrator) || self.is_at_own_domain(address);
-        let chosen = invitation.and_then(|invitation| invitation.invitee.user_name.clone());
-        let generate = |attempt| if is_vouched_for { self.derive(address, attempt) } else { self.random() };
-        for name in chosen.into_iter().chain((1..MAX_WRITE_ATTEMPTS).map(generate)) {
-            if self.take(&name, address, &Owner::Account(id), None).await? {
-                return Ok(name);
-            }
+/// Derives a name from an address. From the second `attempt` on, it ends in a number.
+fn derive(backend: &Backend, address: &EmailAddress, attempt: u32) -> UserName {
+    let suffix = match attempt {
+        1 => None,
+        ..=MAX_COUNTED_SUFFIX => Some(attempt),
+        _ => {
+            let [a, b, c, d, ..]: [u8; 16] = backend.entropy.id();
+            Some(u32::from_be_bytes([a, b, c, d]) % 1_000_000)
         }
-        Err(InternalError::Contended)
-    }
-
-    fn is_at_own_domain(&self, address: &EmailAddress) -> bool {
-        let settings = &self.backend.settings;
-        settings.sign_up.domains().chain(&settings.domains).any(|domain| domain.matches(&address.normalized()))
-    }
-
-    fn random(&self) -> UserName {
-        let mut bytes = [0; 6];
-        self.backend.entropy.fill(&mut bytes);
-        UserName::random(bytes)
-    }
-
-    /// Derives a name from an address. From the second `attempt` on, it ends in a number.
-    fn derive(&self, address: &EmailAddress, attempt: u32) -> UserName {
-        let suffix = match attempt {
-            1 => None,
-            ..=MAX_COUNTED_SUFFIX => Some(attempt),
-            _ => {
-                let [a, b, c, d, ..]: [u8; 16] = self.backend.entropy.id();
-                Some(u32::from_be_bytes([a, b, c, d]) % 1_000_000)
-            }
-        };
-        UserName::derive(address, suffix)
-    }
-
-    /// Makes `new` the owner of a name that is free or reserved for `address`.
-    async fn take(
-        &self,
-        name: &UserName,
-        address: &EmailAddress,
-        new: &Owner,
-        expires_at: Option<Timestamp>,
-    ) -> Result<bool, InternalError> {
-        let key = self.key(name);
-        let invitee = Owner::Invitee(address.normalized());
-        let mut update = self.backend.records.update(&key, self.backend.now());
-        while update.load::<Owner>().await?.is_none_or(|owner| owner == *new || owner == invitee) {
-            if update.write(new, expires_at, SideEffects::default()).await?.is_some() {
-                return Ok(true);
-            }
-        }
-        Ok(false)
-    }
+    };
+    UserName::derive(address, suffix)
 }

@@ -6,24 +6,24 @@ use async_trait::async_trait;
 
 use super::activity::{AuthEvent, log, log_result};
 use super::delivery::{ChallengeSender, Delivery};
-use super::keys;
+use super::edit::{Derived, UserEdit};
 use super::service::Users;
 use super::sessions::NewAccountSession;
 use super::state::{Privileges, check_session};
-use super::transaction::{AfterCommit, restore_address};
+use super::tables;
 use crate::audit::{Action, Actor, AuditEvent, Subject};
 use crate::email::AccountChange;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{
-    self, Committed, CountedAttempt, InternalError, Records, Result, UseCaseError, VerificationContext, Verified,
+    self, CountedAttempt, InternalError, RecordKey, Records, Result, Transaction, UseCaseError, VerificationContext,
+    Verified,
 };
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
 use postern_core::metrics;
 use postern_core::model::{
-    Code, EventKind, FactorId, FactorKind, FactorRecord, FactorStrength, NextAttempt, Proof, Refusal, Secret,
-    SessionContext, Timestamp, User, UserId,
+    Code, EmailAddress, EventKind, FactorId, FactorKind, FactorRecord, FactorStrength, NextAttempt, Proof, Refusal,
+    Secret, SessionContext, Timestamp, User, UserId,
 };
-use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -123,7 +123,7 @@ impl Users {
     /// Builds the verification engine's context. Used directly by factors that do extra work between counting and
     /// verifying an attempt.
     pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> UserVerification<'a> {
-        UserVerification { users: self, request, key: keys::user(request.context.session.user) }
+        UserVerification { users: self, request, key: tables::user(request.context.session.user) }
     }
 
     /// Counts an attempt, then verifies the submission.
@@ -161,14 +161,21 @@ impl Users {
             Wrong { .. } | Replayed { .. } | BadAssertion(_) | Cloned { .. } | AccountDisabled,
         )) = outcome
         {
-            let subject =
-                context.is_signed_in().then(|| Subject { id: context.session.user, user_name: String::new() });
-            let event = self.audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
-            self.audit.aggregate(AuditEvent { subject, factor: Some(kind.clone()), ..event });
+            self.count_failure(context, kind, None);
         }
     }
 
-    /// Verifies an attempt that was already counted, then sends any notifications.
+    /// Counts a failure for the account that has `address`, or else for that of a signed-in session. The address is
+    /// looked up later, so that a wrong code takes no further round trip and as long for everybody.
+    pub(crate) fn count_failure(&self, context: &SessionContext, kind: &FactorKind, address: Option<&EmailAddress>) {
+        let audit = &self.recorders.audit;
+        let event = audit.event(Action::SignInFailed, Actor::ANONYMOUS, Some(context.network));
+        let subject = Subject { id: context.session.user, user_name: String::new() };
+        let subject = Some(subject).filter(|_| context.is_signed_in() && address.is_none());
+        audit.count_failure(AuditEvent { subject, address: address.cloned(), factor: Some(kind.clone()), ..event });
+    }
+
+    /// Verifies an attempt that was already counted.
     pub(crate) async fn verify_attempt(
         &self,
         request: VerificationRequest<'_>,
@@ -179,14 +186,12 @@ impl Users {
     ) -> Result<Passed> {
         let attempt = counted.attempt();
         match engine::verify(&self.verification(request), kind, submission, counted, now).await {
-            Ok(Accepted { passed, new_generation, after_commit }) => {
-                request.context.elevation.record(passed.elevated);
-                if let Some(generation) = new_generation {
-                    request.context.elevation.record_generation(generation);
+            Ok(Accepted { passed, new_generation }) => {
+                if passed.elevated {
+                    request.context.rotation.request();
                 }
-                self.after_commit(after_commit, now).await;
-                if passed.confirmed_now {
-                    self.index.protect_addresses(request.context).await;
+                if let Some(generation) = new_generation {
+                    request.context.rotation.request_for_generation(generation);
                 }
                 Ok(passed)
             }
@@ -244,7 +249,7 @@ impl Users {
         now: Timestamp,
     ) -> Result<NextAttempt, InternalError> {
         let throttle =
-            limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
+            limits::FACTOR.bounded(self.backend.store.throttle_state(&tables::attempts(id, kind), now).await?, now);
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
             let user = self.repository.load_or_default(id, now).await?;
             let is_unlocked = other_factor_verified_since_failure(&user, kind, throttle);
@@ -262,20 +267,41 @@ pub(crate) struct Accepted {
     passed: Passed,
     /// Set if the write invalidated the id of an existing session.
     new_generation: Option<u32>,
-    after_commit: AfterCommit,
 }
 
 /// Verification context for portal users, as opposed to API clients' users.
 pub(crate) struct UserVerification<'a> {
     users: &'a Users,
     request: VerificationRequest<'a>,
-    key: Key,
+    key: RecordKey<User>,
+}
+
+impl<'a> UserVerification<'a> {
+    fn edit(&self, user: User, before: Derived, now: Timestamp) -> UserEdit<'a> {
+        let session = &self.request.context.session;
+        let effects = self.users.effects(session.user, now);
+        UserEdit {
+            id: session.user,
+            user,
+            effects,
+            session: Some((session.handle, session.expires_at)),
+            before,
+            restored_since: None,
+        }
+    }
+}
+
+/// What was true before a verification.
+pub(crate) struct PriorState {
+    privileges: Privileges,
+    /// The strength with which the session could authorise a new factor.
+    may_add: Result<FactorStrength, Refusal>,
+    derived: Derived,
 }
 
 #[async_trait]
 impl VerificationContext for UserVerification<'_> {
-    /// The session's privileges before verification, and the assurance level at which it could authorise a new factor.
-    type PriorState = (Privileges, Result<FactorStrength, Refusal>);
+    type PriorState = PriorState;
     type Output = Accepted;
     type Refusal = Refusal;
 
@@ -287,7 +313,7 @@ impl VerificationContext for UserVerification<'_> {
         &self.users.factors
     }
 
-    fn user_key(&self) -> &Key {
+    fn user_key(&self) -> &RecordKey<User> {
         &self.key
     }
 
@@ -295,16 +321,11 @@ impl VerificationContext for UserVerification<'_> {
         policy(self.request.context, now)
     }
 
-    fn expires_at(&self, user: &User, now: Timestamp) -> Option<Timestamp> {
-        self.users.expiry(self.request.context, user, now)
-    }
-
     /// Lifts a lockout if another factor has been verified since. The reset is a compare-and-set on the record loaded
     /// *before* the counter, so concurrent requests cannot unlock twice with one verification.
     async fn try_unlock(&self, kind: &FactorKind, now: Timestamp) -> Result<bool> {
-        let Some((user, revision)) = self.records().load::<User>(&self.key, now).await? else {
-            return Ok(false);
-        };
+        let mut tx = Transaction::new(self.records(), now);
+        let Some(user) = tx.get(&self.key).await? else { return Ok(false) };
         let attempts_key = engine::attempts_key(&self.key, kind);
         let throttle = limits::FACTOR.bounded(self.records().store.throttle_state(&attempts_key, now).await?, now);
         if throttle.failures < limits::FACTOR.blocked_at {
@@ -313,8 +334,10 @@ impl VerificationContext for UserVerification<'_> {
         if !other_factor_verified_since_failure(&user, kind, throttle) {
             return Ok(false);
         }
-        let effects = SideEffects { reset: Some(attempts_key), ..SideEffects::default() };
-        engine::write_user(self, &user, Expect::Revision(revision), effects, now).await?;
+        tx.reset_attempts(attempts_key);
+        let before = Derived::of(&user, now);
+        self.users.save(&mut tx, self.edit(user, before, now)).await?;
+        tx.commit().await?;
         Ok(true)
     }
 
@@ -322,7 +345,8 @@ impl VerificationContext for UserVerification<'_> {
         self.request.check(user, self.users.backend.settings.session_timeouts, now)?;
         let context = self.request.context;
         let may_add = self.users.authorize(AccountAction::AddFactor, context, user, now);
-        Ok((Privileges::for_session(user, context.session.handle, now), may_add))
+        let privileges = Privileges::for_session(user, context.session.handle, now);
+        Ok(PriorState { privileges, may_add, derived: Derived::of(user, now) })
     }
 
     /// Pending enrolments are eligible only in the session that started them, never at sign-in.
@@ -353,19 +377,25 @@ impl VerificationContext for UserVerification<'_> {
         match notice {
             Notice::BecameSynced => users.record(user, context, kind, &AccountChange::KeySynced(name.clone())).await,
             Notice::CounterNotIncreased => {
-                let event = users.activity.event(context, EventKind::CountNotRisen, kind, now)?;
+                let event = users.recorders.activity.event(context, EventKind::CountNotRisen, kind, now)?;
                 Ok(users.backend.store.append(event, now).await?)
             }
         }
     }
 
-    fn accept(
+    async fn accept(
         &self,
-        user: &mut User,
-        (before, may_add): Self::PriorState,
+        user: User,
+        PriorState { privileges: before, may_add, derived }: PriorState,
         verified: &Verified,
-        now: Timestamp,
-    ) -> Result<Committed<Self::Output>> {
+        tx: &mut Transaction<'_>,
+    ) -> Result<Accepted> {
+        let now = tx.now;
+        let mut edit = self.edit(user, derived, now);
+        if let Some(NewAccountSession { restored_address: Some(former), .. }) = self.request.new_session {
+            edit.restore_address(former.record.id, self.request.context)?;
+        }
+        let UserEdit { user, effects, .. } = &mut edit;
         let Self { users, request: VerificationRequest { context, new_session: opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = context.session.handle;
@@ -382,12 +412,8 @@ impl VerificationContext for UserVerification<'_> {
         } else {
             assurance::strength(factor)
         };
-        let mut tx = users.transaction(now);
         if let Some(new_session) = opens {
-            if let Some(former) = &new_session.restored_address {
-                restore_address(user, former.record.id, context, &mut tx)?;
-            }
-            users.open_session(user, context, new_session, &mut tx)?;
+            users.open_session(user, context, new_session, effects)?;
         }
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut user.account
@@ -399,19 +425,19 @@ impl VerificationContext for UserVerification<'_> {
         user.record_proof(handle, proof);
         assurance::record_user_verification(user, *id, handle)?;
         user.save_token_state(*id);
-        tx.log(user, context, kind, event)?;
+        effects.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
-            tx.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
+            effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
-            tx.notify(user, context, &AccountChange::FactorAdded(name.clone()))?;
+            effects.notify(user, context, &AccountChange::FactorAdded(name.clone()))?;
         }
         let after = Privileges::for_session(user, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, elevated: after.exceed(before) };
         let new_generation = (passed.elevated && opens.is_none()).then(|| user.advance_generation(handle));
-        let (effects, after_commit) = tx.finish(context.session.user)?;
-        Ok(Committed { output: Accepted { passed, new_generation, after_commit }, effects })
+        users.save(tx, edit).await?;
+        Ok(Accepted { passed, new_generation })
     }
 }
 

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use super::{authenticator, outbox};
+use crate::backend::Backend;
 use crate::email::DemoOutbox;
 use crate::factors::email::demo::DemoEmails;
 use crate::factors::oath::demo::{DemoAuthenticator, DemoCodes, browser_id};
 use crate::ui::prelude::*;
-use crate::users::Users;
+use crate::users::UserRepository;
 
 /// The simulated mailbox and authenticator app.
 #[derive(Clone)]
@@ -17,8 +18,11 @@ pub struct Demo {
 }
 
 impl Demo {
-    pub(crate) fn new(users: Users) -> Self {
-        Self { outbox: DemoOutbox::new(Arc::clone(&users.backend)), authenticator: DemoAuthenticator::new(users) }
+    pub(crate) fn new(backend: Arc<Backend>, repository: UserRepository) -> Self {
+        Self {
+            outbox: DemoOutbox::new(Arc::clone(&backend)),
+            authenticator: DemoAuthenticator::new(backend, repository),
+        }
     }
 
     /// Adds the demo pages to `features`, and makes their code forms show the matching email or code.

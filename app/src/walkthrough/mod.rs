@@ -9,12 +9,13 @@ mod overview;
 
 use crate::ui::Routes;
 use crate::users::Users;
+use postern_core::rules::features::Availability;
 
 pub use demo::Demo;
 
 /// Returns the routes of the front page and the walkthrough.
-pub fn routes(users: Users) -> Routes {
-    overview::routes(users.backend.settings.features.walkthrough).provide(users)
+pub fn routes(users: Users, availability: Availability) -> Routes {
+    overview::routes(availability).provide(users)
 }
 
 #[cfg(test)]

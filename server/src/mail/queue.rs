@@ -64,12 +64,14 @@ impl From<InternalError> for OpenEmailError {
 #[async_trait]
 impl EmailSource for EmailQueue {
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
-        if job.id.lane == Lane::Bulk
+        let email = self.open_job(job).await?;
+        if email.is_some()
+            && job.id.lane == Lane::Bulk
             && let Some(until) = self.next_bulk_email_at().await?
         {
             return Err(OpenEmailError::RateLimited(until));
         }
-        Ok(self.open_job(job).await?)
+        Ok(email)
     }
 
     async fn on_sent(&self, job: &LeasedJob) {
@@ -125,7 +127,7 @@ impl QueueOptions {
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
             Lane::Urgent => self.max_backoff,
-            Lane::Bulk | Lane::Logout => self.max_bulk_backoff,
+            Lane::Bulk | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
         self.initial_backoff.saturating_mul(factor).min(max)

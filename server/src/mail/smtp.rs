@@ -215,7 +215,7 @@ pub async fn send_test_email(
     entropy: &dyn Entropy,
 ) -> anyhow::Result<()> {
     let sender =
-        Sender { portal: &config.portal_name, origin: config.public_origin.as_str(), branding: &config.branding };
+        Sender { portal: &config.settings.name, origin: config.public_origin.as_str(), branding: &config.branding };
     let email = i18n::with_language(language, || email::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);

@@ -14,7 +14,7 @@ const PAGE: Page = Page::ChangeAddress;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
+        .account_page(PAGE, load_page)
         .form::<SendCode>(PAGE, &[field!(SendCode.address)])
         .with_summary(summarize_send_code)
         .form::<VerifyCode>(PAGE, &[])

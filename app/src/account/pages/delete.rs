@@ -12,7 +12,7 @@ const PAGE: Page = Page::DeleteAccount;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
+        .account_page(PAGE, load_page)
         .form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
         .with_summary(summarize)
 }
@@ -34,7 +34,7 @@ async fn delete(address: Input, release: Input) -> UiResult {
     }
     request.replace_with_visitor_session().await?;
     let forget_address = address_cookie::removal(request.app.is_https()).to_string();
-    Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn).header(http::header::SET_COOKIE, forget_address))
+    Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn).header(http::header::SET_COOKIE, forget_address).signed_out())
 }
 
 async fn summarize(form: Delete) -> UiResult<ActionSummary> {

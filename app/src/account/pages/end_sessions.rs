@@ -7,7 +7,10 @@ use postern_core::assurance;
 use postern_core::model::Refusal;
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::EndSessions, load_page).form::<EndOthers>(Page::Account, &[]).with_summary(summarize)
+    Routes::new()
+        .account_page(Page::EndSessions, load_page)
+        .form::<EndOthers>(Page::Account, &[])
+        .with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {

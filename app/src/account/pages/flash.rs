@@ -59,7 +59,7 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
     Some(NoteView::done(match flash.outcome() {
         Some(Outcome::AccountCreated) => message!("account-account-created"),
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
-        Some(Outcome::SteppedUp) => message!("step-up-confirmed"),
+        Some(Outcome::SteppedUp | Outcome::SubmitAgain) => message!("step-up-confirmed"),
         Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
         Some(Outcome::FactorAdded) => {
             let name = flash.echoed("name").unwrap_or_default();

@@ -14,7 +14,7 @@ const PAGE: Page = Page::RemoveFactor;
 pub fn routes() -> Routes {
     // Errors are shown on the account page, because the factor may no longer exist.
     Routes::new()
-        .page(PAGE, load_page)
+        .account_page(PAGE, load_page)
         .form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
         .with_summary(summarize)
 }

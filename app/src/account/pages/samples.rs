@@ -21,9 +21,9 @@ use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
-    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
-    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit, SessionOrigin,
-    Timestamp, TrustedBrowser,
+    ActionCounts, AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event,
+    EventKind, EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit,
+    SessionOrigin, Timestamp, TrustedBrowser,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -106,6 +106,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
                 is_recovery: false,
                 opened,
                 grants_until: None,
+                actions: ActionCounts::default(),
                 device: None,
                 generation: 1,
             },

@@ -12,7 +12,7 @@ use postern_core::model::{FactorId, Refusal, Timestamp};
 const PAGE: Page = Page::SaveSession;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, load_page).form::<CreateAccount>(PAGE, &[])
+    Routes::new().account_page(PAGE, load_page).form::<CreateAccount>(PAGE, &[])
 }
 
 async fn load_page() -> UiResult {

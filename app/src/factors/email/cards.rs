@@ -56,7 +56,7 @@ impl SentCodeView {
     pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
         let info = match flash.and_then(FlashMessage::outcome) {
             Some(Outcome::CodeResent) => Some(message!("email-code-new-code")),
-            Some(Outcome::CodeSentIfInvited) => Some(message!("email-code-only-if-invited")),
+            Some(Outcome::CodeSentIfKnown) => Some(message!("email-code-only-if-invited")),
             _ => None,
         };
         let refusal = if now >= code.expires_at {

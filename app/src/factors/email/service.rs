@@ -5,14 +5,14 @@ use std::time::Duration;
 
 use crate::backend::Backend;
 use crate::email::{self, CodeForm, EmailQueue, Envelope, Limit};
-use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, keys, log_result, set_address};
-use postern_core::engine::{self, InternalError, Result, UseCaseError};
+use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, log_result, set_address, tables};
+use postern_core::engine::{self, InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
 use postern_core::model::{
     Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
 };
-use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, SideEffects, Window, Write};
+use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, Window};
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::rules::throttle::Attempt;
@@ -30,8 +30,8 @@ pub struct SendReceipt {
     pub to: EmailAddress,
     pub expires_at: Timestamp,
     pub resend_at: Timestamp,
-    /// Whether the network is over its limit, so that the code was sent only if the address has an account, has an
-    /// invitation or is on the allow list for sign-up.
+    /// Whether the network is over its limit, so that the code was sent only if the address has an account or
+    /// is on the allow list for sign-up.
     pub is_for_known_addresses_only: bool,
 }
 
@@ -48,7 +48,7 @@ pub struct EmailCodes {
 
 impl EmailCodes {
     pub(crate) fn new(users: Users) -> Self {
-        Self { backend: Arc::clone(&users.backend), emails: users.notifier.emails.clone(), users }
+        Self { backend: Arc::clone(users.backend()), emails: users.emails().clone(), users }
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
@@ -82,18 +82,12 @@ impl EmailCodes {
         let expires_at = context.session.expires_at.min(now + limits::EMAIL_CODE_LIFETIME);
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
         let pending = PendingEmailCode { address: to.clone(), hash, digits, sent_at: now, expires_at };
-        let key = keys::email_code(handle, purpose);
-        let ciphertext = self.backend.records.seal(&key, &pending)?;
-        // The record outlives the code, so that the page can say that the code has expired.
-        let write = Write::new(key, Expect::Anything, ciphertext, Some(context.session.expires_at));
-        let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
-        let write = write.effects(effects);
         let is_withheld = is_for_known_addresses_only && !self.is_known_address(&to).await?;
         if is_withheld {
             // Takes as long as queueing the email would.
-            self.backend.store.write(write.clone(), now).await?;
+            self.store_code(context, purpose, &pending, now).await?;
         }
-        self.backend.store.write(write, now).await?;
+        self.store_code(context, purpose, &pending, now).await?;
         let envelope =
             Envelope { to: to.clone(), created_at: now, ttl: now.until(expires_at), requested_by: Some(handle) };
         let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
@@ -103,10 +97,26 @@ impl EmailCodes {
         Ok(SendReceipt { to, expires_at, resend_at: now + RESEND_LIMIT.span, is_for_known_addresses_only })
     }
 
+    /// Replaces the session's code, and resets its attempt counter.
+    async fn store_code(
+        &self,
+        context: &SessionContext,
+        purpose: Purpose,
+        pending: &PendingEmailCode,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let handle = context.session.handle;
+        let mut tx = Transaction::new(&self.backend.records, now);
+        // The record outlives the code, so that the page can say that the code has expired.
+        tx.put(&tables::email_code(handle, purpose), pending, Some(context.session.expires_at))?;
+        tx.reset_attempts(tables::email_code_attempts(handle, purpose));
+        tx.commit().await.map(drop)
+    }
+
     /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
     /// knows. With open sign-up it knows no newcomers, unless they were invited.
     async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.settings.sign_up != SignUp::Open || self.users.invitations.is_period_open().await?)
+        Ok(self.backend.settings.sign_up != SignUp::Open || self.users.repository().has_recent_invitations().await?)
     }
 
     /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
@@ -120,18 +130,17 @@ impl EmailCodes {
             && self.emails.is_network_over_limit(network, now).await?
             && self.expects_known_addresses().await?
         {
-            return Ok(self.emails.invitee_limits(to, network));
+            return Ok(self.emails.known_address_limits(to, network));
         }
         Ok(self.emails.send_limits(to, network))
     }
 
-    /// Makes both lookups in every case, so that the time taken reveals little.
+    /// Makes the lookup in every case, so that the time taken reveals little.
     async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
-        let is_invited = self.users.invitations.find_valid(address).await?.is_some();
-        let has_account = self.users.index.find_by_address(address, self.backend.now()).await?.is_some();
+        let has_account = self.users.repository().find_by_address(address, self.backend.now()).await?.is_some();
         let sign_up = &self.backend.settings.sign_up;
         let is_listed = matches!(sign_up, SignUp::Listed(_)) && sign_up.allows(address);
-        Ok(has_account || is_invited || is_listed)
+        Ok(has_account || is_listed)
     }
 
     /// Sends a new code to the previous recipient. For [`Purpose::Prove`], falls back to the user's verified email
@@ -157,10 +166,10 @@ impl EmailCodes {
     pub async fn pending(&self, context: &SessionContext, purpose: Purpose) -> Result<Option<EmailCode>> {
         let now = self.backend.now();
         let handle = context.session.handle;
-        let pending = self.backend.records.load::<PendingEmailCode>(&keys::email_code(handle, purpose), now).await?;
+        let pending = self.backend.records.load::<PendingEmailCode>(&tables::email_code(handle, purpose), now).await?;
         let Some((pending, _)) = pending else { return Ok(None) };
         let failures =
-            self.backend.store.throttle_state(&keys::email_code_attempts(handle, purpose), now).await?.failures;
+            self.backend.store.throttle_state(&tables::email_code_attempts(handle, purpose), now).await?.failures;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&pending.address), now).await?.failures;
         let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
         let resend_at = resend_at(&pending, now);
@@ -174,7 +183,7 @@ impl EmailCodes {
     /// Fails if the store is unavailable.
     pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
         let now = self.backend.now();
-        self.backend.store.delete(&keys::email_code(context.session.handle, purpose), Expect::Anything, now).await?;
+        self.backend.store.delete(&tables::email_code(context.session.handle, purpose), Expect::Anything, now).await?;
         Ok(())
     }
 
@@ -200,8 +209,8 @@ impl EmailCodes {
     ) -> Result<EmailAddress> {
         let now = self.backend.now();
         let handle = context.session.handle;
-        let key = keys::email_code(handle, purpose);
-        let attempts_key = keys::email_code_attempts(handle, purpose);
+        let key = tables::email_code(handle, purpose);
+        let attempts_key = tables::email_code_attempts(handle, purpose);
         let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
         let Attempt::Allowed(failures) = attempt else {
             let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
@@ -209,7 +218,7 @@ impl EmailCodes {
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
         let stored = stored.ok_or(Refusal::NoPendingCode)?;
-        let verified = self.verify_and_delete_code(handle, purpose, code, (failures, stored), now).await;
+        let verified = self.verify_and_delete_code(context, purpose, code, (failures, stored), now).await;
         engine::refund_on_error(&*self.backend.store, &attempts_key, failures, verified, now).await
     }
 
@@ -220,14 +229,15 @@ impl EmailCodes {
     /// consumed with a compare-and-delete, so only one concurrent request can succeed.
     async fn verify_and_delete_code(
         &self,
-        handle: SessionHandle,
+        context: &SessionContext,
         purpose: Purpose,
         code: &Code,
         (failures, stored): (u32, LoadedRecord),
         now: Timestamp,
     ) -> Result<EmailAddress> {
+        let handle = context.session.handle;
         let store = &*self.backend.store;
-        let key = keys::email_code(handle, purpose);
+        let key = tables::email_code(handle, purpose);
         let (pending, revision) = self.backend.records.decrypt_stored::<PendingEmailCode>(&key, &stored)?;
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
@@ -241,6 +251,9 @@ impl EmailCodes {
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
         if !pending.matches(&self.code_hash(handle, purpose, code.digits())) {
+            if purpose == Purpose::SignIn || context.is_signed_in() {
+                self.users.count_failure(context, &KIND, Some(&pending.address).filter(|_| purpose == Purpose::SignIn));
+            }
             return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
         let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
@@ -259,17 +272,17 @@ impl EmailCodes {
         let handle = context.session.handle;
         let new_id = self.backend.entropy.id::<FactorId>();
         self.users
-            .update(context, |user, tx| {
-                let before = Privileges::for_session(user, handle, tx.now);
+            .update(context, |user, effects| {
+                let before = Privileges::for_session(user, handle, effects.now);
                 if user.account.is_some() && !has_address(user, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let factor = set_address(user, &address, Some(handle), new_id, tx.now)?;
-                user.record_proof(handle, Proof::new(factor, STRENGTH, tx.now));
-                let after = Privileges::for_session(user, handle, tx.now);
+                let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
+                user.record_proof(handle, Proof::new(factor, STRENGTH, effects.now));
+                let after = Privileges::for_session(user, handle, effects.now);
                 let confirmed_now = factor == new_id;
                 let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                tx.log(user, context, &KIND, event)?;
+                effects.log(user, context, &KIND, event)?;
                 Ok(Passed { factor, confirmed_now, level: after.level, elevated: after.exceed(before) })
             })
             .await
@@ -302,14 +315,14 @@ impl EmailCodes {
         to: &EmailAddress,
         now: Timestamp,
     ) -> Result<()> {
-        let sends_key = keys::email_code_sends(context.session.handle);
+        let sends_key = tables::email_code_sends(context.session.handle);
         if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
         }
         let device = match context.browser.devices.as_slice() {
             [] => None,
             devices if purpose == Purpose::SignIn || context.is_signed_in() => {
-                self.users.index.known_device(to, devices, now).await?
+                self.users.repository().known_device(to, devices, now).await?
             }
             _ => None,
         };
@@ -322,7 +335,7 @@ impl EmailCodes {
 
     /// Returns the store key of an email address's consecutive-failure counter.
     pub(crate) fn failures_key(&self, address: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("address", &address.normalized()), "guesses")
+        tables::email_code_failures(&self.backend.lookup, &address.normalized())
     }
 
     fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {

@@ -4,10 +4,8 @@ use std::ops::RangeInclusive;
 
 use data_encoding::HEXLOWER;
 
-use super::page::Check;
 use crate::ui::prelude::*;
 use postern_core::factor::oath::{Derivation, OathKey};
-use postern_core::model::FactorKind;
 
 /// The state of a factor after a verification. A counter is a time step for TOTP.
 #[derive(Clone)]
@@ -23,8 +21,9 @@ pub struct Explanation {
     pub window: RangeInclusive<i64>,
 }
 
+/// `action` and `code_field` name the form that verifies a code.
 #[component]
-pub fn ExplanationSection(kind: FactorKind, explanation: Explanation) -> impl IntoView {
+pub fn ExplanationSection(explanation: Explanation, action: String, code_field: &'static str) -> impl IntoView {
     let Explanation { key, period, last_used, .. } = &explanation;
     let Derivation { hmac, offset, number, code } = key.derive(*last_used);
     let counter = last_used.to_string();
@@ -37,8 +36,7 @@ pub fn ExplanationSection(kind: FactorKind, explanation: Explanation) -> impl In
     let hmac = marked_hmac(&hmac, offset);
     let truncation = t!("explain-truncation", offset = offset, number = number.to_string());
     let result = t!("explain-code", digits = key.digits, code = &code);
-    let action = action::<Check>(kind);
-    let hidden = vec![(field!(Check.code), code)];
+    let hidden = vec![(code_field, code)];
     view! {
         <section class="aside explanation" aria-labelledby="explanation">
             <h2 id="explanation">{t!("explain-heading")}</h2>

@@ -40,6 +40,7 @@ struct FormScope {
 pub fn routes<S: OathPage>(forms: Routes, users: &Users) -> Routes {
     forms
         .page(S::PAGE, load_page::<S>)
+        .sign_in_steps()
         .form_at::<Check>(S::KIND, S::PAGE, &[])
         .form_at::<StartOver>(S::KIND, S::PAGE, &[])
         .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])

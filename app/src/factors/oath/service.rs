@@ -114,7 +114,7 @@ impl<S: OathSetting> OathService<S> {
         let limit = if context.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
         let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
-        let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend.entropy.fill(bytes));
+        let secret = setting.format().algorithm.new_secret(|bytes| self.users.backend().entropy.fill(bytes));
         let state = |user: &User| {
             let account = account.clone().map_or_else(|| self.default_label(user, &name), Ok)?;
             Ok(setting.new_state(secret.clone(), account))
@@ -165,14 +165,11 @@ impl<S: OathSetting> OathService<S> {
 
     /// Returns a label that no other key has, because some apps replace an entry that has the same label.
     fn default_label(&self, user: &User, name: &str) -> Result<String> {
-        let owner = match user.find_by_kind(&email_code::KIND) {
-            Some(email) => email_code::State::read(&email.state)?.address.to_string(),
-            None => "visitor".to_owned(),
-        };
+        let owner = email_code::address_of(user)?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
         if user.account.is_none() {
             // The same person may have keys in an account, which this session cannot see.
             let mut tag = [0; 2];
-            self.users.backend.entropy.fill(&mut tag);
+            self.users.backend().entropy.fill(&mut tag);
             return Ok(format!("{owner} ({})", HEXUPPER.encode(&tag)));
         }
         let taken = lowercase_labels(user)?;
@@ -188,7 +185,7 @@ impl<S: OathSetting> OathService<S> {
     }
 
     fn read(&self, record: &FactorRecord) -> Result<Enrolment<S>> {
-        let (setting, provisioning) = S::read(&record.state, self.users.backend.name())?;
+        let (setting, provisioning) = S::read(&record.state, self.users.backend().name())?;
         Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
     }
 }

@@ -145,8 +145,9 @@ pub fn ConfirmedCard(
             <Submit label=t!("oath-verify") kind />
         </CodeField>
     };
-    let explanation =
-        page.explanation.clone().map(|explanation| view! { <ExplanationSection kind=page.kind.clone() explanation /> });
+    let explanation = page.explanation.clone().map(|explanation| {
+        view! { <ExplanationSection explanation action=check.clone() code_field=field!(Check.code) /> }
+    });
     let manage = match name {
         Some(name) => {
             let field = field!(Rename.name);

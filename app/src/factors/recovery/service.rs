@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::email::AccountChange;
-use crate::users::{AuthEvent, Passed, Users, VerificationRequest, keys, log};
+use crate::users::{AuthEvent, Passed, Users, VerificationRequest, log, tables};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
@@ -52,7 +52,7 @@ impl RecoveryCodeService {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.check_regeneration_rate_limit(context, state.now).await?;
-        let entropy = Arc::clone(&self.users.backend.entropy);
+        let entropy = Arc::clone(&self.users.backend().entropy);
         let now = state.now;
         let work = move || {
             let generated = generate_code_set(|bytes| entropy.fill(bytes));
@@ -60,10 +60,10 @@ impl RecoveryCodeService {
             generated.state(hash_secret, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.users.backend.blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
-        let set_id: FactorId = self.users.backend.entropy.id();
-        let pending_set = self.users.update(context, |user, tx| {
-            let strength = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
+            self.users.backend().blocking_pool.execute(work_order(context, WorkPriority::Creation), work).await??;
+        let set_id: FactorId = self.users.backend().entropy.id();
+        let pending_set = self.users.update(context, |user, effects| {
+            let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
             if user.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -77,8 +77,14 @@ impl RecoveryCodeService {
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
-            assurance::add_factor(user, record(set_id, &state, tx.now), strength, context.session.handle, tx.now);
-            tx.record(user, context, &KIND, &AccountChange::CodesRenewed)?;
+            assurance::add_factor(
+                user,
+                record(set_id, &state, effects.now),
+                strength,
+                context.session.handle,
+                effects.now,
+            );
+            effects.record(user, context, &KIND, &AccountChange::CodesRenewed)?;
             Ok(None)
         });
         let pending_set = pending_set.await?;
@@ -93,18 +99,18 @@ impl RecoveryCodeService {
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, context: &SessionContext, set: FactorId) -> Result<()> {
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 let current = user.find_by_kind(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
                     let matches = next.id == set && next.shown_to == context.session.handle;
-                    matches && tx.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
+                    matches && effects.now < next.set.created_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // Keep the factor ID, so that sessions authenticated with an old recovery code stay valid.
-                let renewed = record(current.id, &next.set, tx.now);
-                let strength = self.users.authorize(AccountAction::Manage, context, user, tx.now)?;
-                assurance::add_factor(user, renewed, strength, context.session.handle, tx.now);
-                tx.record(user, context, &KIND, &AccountChange::CodesRenewed)
+                let renewed = record(current.id, &next.set, effects.now);
+                let strength = self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                assurance::add_factor(user, renewed, strength, context.session.handle, effects.now);
+                effects.record(user, context, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
         log(context, &KIND, AuthEvent::CodesRenewed);
@@ -112,8 +118,8 @@ impl RecoveryCodeService {
     }
 
     async fn check_regeneration_rate_limit(&self, context: &SessionContext, now: Timestamp) -> Result<()> {
-        let key = keys::recovery_renewals(context.session.user);
-        match self.users.backend.store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
+        let key = tables::recovery_renewals(context.session.user);
+        match self.users.backend().store.count(&key, &REGENERATION_RATE_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
         }
@@ -126,10 +132,10 @@ impl RecoveryCodeService {
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Result<Passed> {
-        let now = self.users.backend.now();
+        let now = self.users.backend().now();
         // Reserve a worker slot first, so that a full queue does not count as a failed attempt.
         let permit =
-            self.users.backend.blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
+            self.users.backend().blocking_pool.reserve(work_order(request.context, WorkPriority::Verification))?;
         let verification = self.users.verification(request);
         let attempt = engine::count_attempt(&verification, &KIND, now).await?;
         let hashing = async {

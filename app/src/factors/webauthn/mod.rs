@@ -68,6 +68,6 @@ impl FactorModule for SecurityKey {
     fn routes(&self, users: &Users) -> Routes {
         let keys = SecurityKeys::new(users.clone());
         let pages = page::routes().provide(users.clone()).provide(keys.clone());
-        pages.api(api::routes(users.backend.settings.features.vault).with_state(keys))
+        pages.api(api::routes(users.backend().settings.features.vault).with_state(keys))
     }
 }

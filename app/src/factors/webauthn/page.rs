@@ -20,6 +20,7 @@ const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", P
 pub(super) fn routes() -> Routes {
     Routes::new()
         .page(PAGE, load_page)
+        .sign_in_steps()
         .form::<Register>(PAGE, &[field!(Register.name)])
         .with_summary(async |_: Register| Ok(ActionSummary::add_factor(t!("webauthn-label-set-up"))))
         .form::<Authenticate>(PAGE, &[])

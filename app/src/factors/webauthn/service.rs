@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::backend::Backend;
 use crate::email::AccountChange;
 use crate::users::{
-    AuthEvent, FoundAccount, Passed, Privileges, SessionState, SignedIn, UniqueKey, Users, VerificationRequest,
-    checked_name, log_result,
+    AuthEvent, FoundAccount, Passed, Privileges, SessionState, SignedIn, Users, VerificationRequest, checked_name,
+    log_result,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
@@ -68,7 +68,7 @@ pub struct SecurityKeys {
 
 impl SecurityKeys {
     pub(crate) fn new(users: Users) -> Self {
-        Self { backend: Arc::clone(&users.backend), users }
+        Self { backend: Arc::clone(users.backend()), users }
     }
 
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
@@ -137,28 +137,23 @@ impl SecurityKeys {
             stored.ok_or(Refusal::BadRegistration(KeyResponseError::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::from_key_error(error, Refusal::BadRegistration))?;
-        if context.is_signed_in() {
-            self.users.index.reserve(UniqueKey::Credential(&state.credential_id), context.session.user, now).await?;
-        }
         let id = self.backend.entropy.id::<FactorId>();
         let name = name.or(initial_name);
-        let added = self.users.update(context, |user, tx| {
-            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, tx.now)?;
+        let added = self.users.update(context, |user, effects| {
+            let authorized_by = self.users.authorize(AccountAction::AddFactor, context, user, effects.now)?;
             let name = check_new_key(user, &state, name.as_deref())?;
             let handle = context.session.handle;
-            let before = Privileges::for_session(user, handle, tx.now);
-            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
-            let strength = assurance::add_factor(user, key, authorized_by, handle, tx.now);
+            let before = Privileges::for_session(user, handle, effects.now);
+            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), effects.now);
+            let strength = assurance::add_factor(user, key, authorized_by, handle, effects.now);
             if user.account.is_some() {
-                user.record_proof(handle, Proof::new(id, strength, tx.now));
+                user.record_proof(handle, Proof::new(id, strength, effects.now));
             }
-            let elevated = Privileges::for_session(user, handle, tx.now).exceed(before);
-            tx.record(user, context, &KIND, &AccountChange::FactorAdded(name.clone()))?;
+            let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);
+            effects.record(user, context, &KIND, &AccountChange::FactorAdded(name.clone()))?;
             Ok(KeyAdded { id, name, elevated })
         });
-        let added = added.await?;
-        self.users.index.protect_addresses(context).await;
-        Ok(added)
+        added.await
     }
 
     /// Starts an authentication with any of the user's security keys (WebAuthn §7.2, step 1).
@@ -289,7 +284,7 @@ impl SecurityKeys {
         if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
-        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
+        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now);
         let request = VerificationRequest::for_sign_in(&account_context, &new_session);
         let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
         let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
@@ -302,8 +297,8 @@ impl SecurityKeys {
         let bad_assertion = Refusal::BadAssertion;
         let id = response.credential_id();
         let user_handle = response.user_handle().ok_or(bad_assertion(KeyResponseError::NoUser))?;
-        let Some(found) = self.users.index.find(UniqueKey::Credential(id), now).await? else {
-            let is_removed = self.users.index.is_removed(id, now).await?;
+        let Some(found) = self.users.repository().find_by_credential(id, now).await? else {
+            let is_removed = self.users.repository().is_removed(id, now).await?;
             let error = if is_removed { KeyResponseError::RemovedKey } else { KeyResponseError::UnknownKey };
             return Err(bad_assertion(error).into());
         };

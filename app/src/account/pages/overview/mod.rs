@@ -35,7 +35,8 @@ const VISIBLE_EVENTS: usize = 8;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, load_page)
+        .account_page(PAGE, load_page)
+        .sign_in_steps()
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
         .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
@@ -104,7 +105,7 @@ async fn load_page() -> UiResult {
         let page = view! { <EnrolmentRequiredPage cards tokens session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
-    let events = accounts.users.activity.list(state.session.user, state.now).await?;
+    let events = accounts.activity.list(state.session.user, state.now).await?;
     let catalog = catalog();
     let gate = expect_context::<Gate>();
     let applications =

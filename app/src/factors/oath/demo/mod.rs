@@ -2,6 +2,7 @@
 
 mod panel;
 mod service;
+mod tables;
 
 use crate::ui::Reply;
 use crate::ui::page_cookie::page_cookie;

@@ -4,33 +4,25 @@
 //! that enrolled a factor gets an entry: in the demo anybody can read the email codes of any address, and that must not
 //! be enough to pass the second factor.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
-
-use crate::users::Users;
+use super::tables::{self, Entry};
+use crate::backend::Backend;
+use crate::users::UserRepository;
 use postern_core::engine::Result;
 use postern_core::factor::oath::OathKey;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{
     DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, UserId,
 };
-use postern_core::port::{Expect, Key, Write};
+use postern_core::port::Expect;
 
 /// How long a browser's entries are kept after their last change.
 pub(super) const ENTRY_TTL: Duration = Duration::from_hours(90 * 24);
 
 /// The maximum number of entries of a browser. The oldest are dropped first.
 const MAX_ENTRIES: usize = 50;
-
-#[derive(Clone, Copy, Serialize, Deserialize)]
-struct Entry {
-    #[serde(rename = "holder")]
-    user: UserId,
-    factor: FactorId,
-    /// The HOTP counter of the simulated token, which can run ahead of the server's.
-    counter: u64,
-}
 
 /// An entry as the demo authenticator shows it.
 #[derive(Clone, Debug)]
@@ -91,12 +83,13 @@ impl DemoCode {
 /// The simulated authenticator app. In all methods, `browser` is the id from the browser's cookie, if it has one.
 #[derive(Clone)]
 pub struct DemoAuthenticator {
-    users: Users,
+    backend: Arc<Backend>,
+    repository: UserRepository,
 }
 
 impl DemoAuthenticator {
-    pub(crate) const fn new(users: Users) -> Self {
-        Self { users }
+    pub(crate) const fn new(backend: Arc<Backend>, repository: UserRepository) -> Self {
+        Self { backend, repository }
     }
 
     /// Returns the codes of the session's pending enrolments and of all entries of the browser.
@@ -160,8 +153,8 @@ impl DemoAuthenticator {
     }
 
     async fn codes_of(&self, user: UserId, context: &SessionContext, entries: &[Entry]) -> Result<Vec<DemoCode>> {
-        let now = self.users.backend.now();
-        let Some((user, _)) = self.users.repository.load(user, now).await? else { return Ok(Vec::new()) };
+        let now = self.backend.now();
+        let Some((user, _)) = self.repository.load(user, now).await? else { return Ok(Vec::new()) };
         let mut codes = Vec::new();
         for record in &user.factors {
             let entry = entries.iter().find(|entry| entry.factor == record.id);
@@ -177,23 +170,24 @@ impl DemoAuthenticator {
     }
 
     async fn load(&self, browser: Option<DeviceId>) -> Result<Vec<Entry>> {
-        let (Some(browser), backend) = (browser, &self.users.backend) else { return Ok(Vec::new()) };
-        let record = backend.records.load(&key(browser), backend.now()).await?;
+        let Some(browser) = browser else { return Ok(Vec::new()) };
+        let record = self.backend.records.load(&tables::entries(browser), self.backend.now()).await?;
         Ok(record.map(|(entries, _)| entries).unwrap_or_default())
     }
 
     /// Changes the entries. The last write wins, because a browser has one user.
     async fn update(&self, browser: Option<DeviceId>, change: impl FnOnce(&mut Vec<Entry>)) -> Result<DeviceId> {
-        let backend = &self.users.backend;
+        let backend = &self.backend;
         let mut entries = self.load(browser).await?;
         // An id without entries is not adopted, because somebody else may have planted it.
         let browser = browser.filter(|_| !entries.is_empty()).unwrap_or_else(|| backend.entropy.id());
         change(&mut entries);
         entries.truncate(MAX_ENTRIES);
-        let key = key(browser);
         let now = backend.now();
-        let encrypted = backend.records.seal(&key, &entries)?;
-        backend.store.write(Write::new(key, Expect::Anything, encrypted, Some(now + ENTRY_TTL)), now).await?;
+        backend
+            .records
+            .write(&tables::entries(browser), Expect::Anything, &entries, Some(now + ENTRY_TTL), now)
+            .await?;
         Ok(browser)
     }
 }
@@ -205,8 +199,4 @@ fn find_or_insert<'a>(entries: &'a mut Vec<Entry>, context: &SessionContext, fac
         0
     });
     &mut entries[index]
-}
-
-fn key(browser: DeviceId) -> Key {
-    Key::new(browser, "demo-authenticator")
 }

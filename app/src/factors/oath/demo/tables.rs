@@ -1,0 +1,19 @@
+//! The store key of the demo authenticator.
+
+use postern_core::engine::RecordKey;
+use postern_core::model::{DeviceId, FactorId, UserId};
+use serde::{Deserialize, Serialize};
+
+/// Refers to a factor that the browser has enrolled.
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub(super) struct Entry {
+    pub user: UserId,
+    pub factor: FactorId,
+    /// The HOTP counter of the simulated token, which can run ahead of the server's.
+    pub counter: u64,
+}
+
+/// The entries of a browser, newest first.
+pub(super) fn entries(browser: DeviceId) -> RecordKey<Vec<Entry>> {
+    RecordKey::new(browser, "demo-authenticator")
+}

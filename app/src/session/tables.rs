@@ -1,0 +1,72 @@
+//! The store keys of sessions. Each session has a placement of its own, which spreads them over a Redis Cluster.
+
+use std::collections::HashMap;
+use std::fmt::Display;
+
+use postern_core::engine::RecordKey;
+use postern_core::model::{EmailAddress, SessionHandle, Timestamp};
+use postern_core::port::Key;
+use postern_core::seal::LookupKey;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use tower_sessions::session::Id;
+
+/// The data of a session as tower-sessions has it, and when the session expires.
+type SessionRecord = (HashMap<String, Value>, Timestamp);
+
+/// How far a form submission has got.
+#[derive(Serialize, Deserialize)]
+pub(super) enum Marker {
+    Running { until: Timestamp },
+    Done,
+}
+
+/// The response to a form submission, encrypted with a key that is derived from the request.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Outcome(#[serde(with = "serde_bytes")] pub Vec<u8>);
+
+/// A session, by the hash of its id.
+pub(super) fn session(hashed_id: Id) -> RecordKey<SessionRecord> {
+    RecordKey::new(format_args!("session:{hashed_id}"), "record")
+}
+
+/// Exists for a moment after a session has moved from `id` to a new one. Its value has no meaning.
+pub(super) fn rotated(lookup: &LookupKey, id: Id) -> Key {
+    Key::new(lookup.name("rotated session", &id.to_string()), "rotated")
+}
+
+/// A session's note for a page, which decides its type.
+pub(super) fn note<T>(session: SessionHandle, page: impl Display) -> RecordKey<T> {
+    RecordKey::new(session, format_args!("note/{page}"))
+}
+
+/// The window of a session's notes of one kind.
+pub(super) fn notes(session: SessionHandle, kind: &str) -> Key {
+    Key::new(session, format_args!("notes/{kind}"))
+}
+
+/// The window of a session's form submissions.
+pub(super) fn submissions(session: SessionHandle) -> Key {
+    Key::new(session, "submissions")
+}
+
+/// The state of a submission. `hash` is the keyed hash of its request, and `slot` is the handle of its session or,
+/// without one, that hash.
+pub(super) fn submission(slot: &str, hash: &str) -> RecordKey<Marker> {
+    RecordKey::new(slot, format_args!("submission/{hash}"))
+}
+
+/// The response to that submission.
+pub(super) fn outcome(slot: &str, hash: &str) -> RecordKey<Outcome> {
+    RecordKey::new(slot, format_args!("outcome/{hash}"))
+}
+
+/// The session that has or had a session id.
+pub(super) fn submitter(lookup: &LookupKey, session_id: &str) -> RecordKey<SessionHandle> {
+    RecordKey::new(lookup.name("submitter", session_id), "submitter")
+}
+
+/// The associated data of the address cookie.
+pub(super) fn address_cookie() -> RecordKey<EmailAddress> {
+    RecordKey::new("browser", "address-cookie")
+}

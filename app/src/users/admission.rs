@@ -1,0 +1,115 @@
+//! Who gets an account: people who sign up, and people who are invited. An invited account exists from its invitation.
+
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::model::{Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, UserId, UserName};
+
+use super::edit::UserEdit;
+use super::repository::is_upheld;
+use super::service::Users;
+use super::state::address_of;
+use super::user_names;
+
+/// A person to invite.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Invitee {
+    pub address: EmailAddress,
+    pub display_name: Option<String>,
+    /// `None` lets the portal choose one.
+    pub user_name: Option<UserName>,
+    /// Sorted, without duplicates.
+    pub groups: Vec<GroupName>,
+    /// The language of the invitation email.
+    pub language: Language,
+}
+
+impl Invitee {
+    pub const fn new(address: EmailAddress, language: Language) -> Self {
+        Self { address, display_name: None, user_name: None, groups: Vec::new(), language }
+    }
+
+    /// Returns whether the invitation gives something that applications trust: a user name or groups.
+    pub const fn needs_administrator(&self) -> bool {
+        self.user_name.is_some() || !self.groups.is_empty()
+    }
+}
+
+impl Users {
+    /// Returns the account for somebody who signs up. Fails with [`Refusal::SignUpClosed`] unless `sign_up` admits them.
+    pub(crate) async fn admit(
+        &self,
+        tx: &mut Transaction<'_>,
+        id: UserId,
+        address: &EmailAddress,
+        language: Language,
+    ) -> Result<Account> {
+        if !self.backend.settings.sign_up.allows(address) {
+            return Err(Refusal::SignUpClosed.into());
+        }
+        // A subaddress reaches the same mailbox.
+        if address.without_subaddress() != address.normalized()
+            && let Ok(mailbox) = address.without_subaddress().parse()
+            && self.repository.is_disabled(&mailbox, tx.now).await?
+        {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        let user_name = user_names::generate(&self.backend, tx, id, address, false).await?;
+        Ok(Account::new(user_name, language, tx.now))
+    }
+
+    /// Revokes an account's invitation, with the groups and the user name that it gave.
+    pub(crate) async fn revoke_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+    ) -> Result<(), InternalError> {
+        let (Some(address), Some(account)) = (address_of(&edit.user)?, &mut edit.user.account) else { return Ok(()) };
+        let Some(invitation) = &mut account.invitation else { return Ok(()) };
+        invitation.is_revoked = true;
+        invitation.is_from_administrator = false;
+        invitation.issuer = None;
+        invitation.resent_by = None;
+        account.groups.clear();
+        account.user_name = user_names::generate(&self.backend, tx, edit.id, &address, false).await?;
+        Ok(())
+    }
+
+    /// Revokes an account's invitation if its issuer has withdrawn it, or ends it if whoever resent it has. Returns
+    /// whether either was so.
+    pub(crate) async fn end_withdrawn_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+    ) -> Result<bool, InternalError> {
+        let invitation = edit.user.account.as_mut().and_then(|account| account.invitation.as_mut());
+        let Some(invitation) = invitation else { return Ok(false) };
+        if !is_upheld(tx, invitation.issuer).await? {
+            self.revoke_invitation(tx, edit).await?;
+            return Ok(true);
+        }
+        if !is_upheld(tx, invitation.resent_by).await? {
+            invitation.expires_at = invitation.expires_at.min(tx.now);
+            invitation.resent_by = None;
+            return Ok(true);
+        }
+        Ok(false)
+    }
+}
+
+/// Returns whether an invitation admits its person now.
+pub(crate) async fn is_valid_invitation(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<bool, InternalError> {
+    Ok(invitation.is_open(tx.now)
+        && is_upheld(tx, invitation.issuer).await?
+        && is_upheld(tx, invitation.resent_by).await?)
+}
+
+/// Makes an invited account active, at its first sign-in. Returns whether it was invited.
+///
+/// # Errors
+/// [`Refusal::InvitationExpired`] unless the invitation is valid, even if `sign_up` would admit the address.
+pub(crate) async fn accept_invitation(tx: &mut Transaction<'_>, account: &mut Account) -> Result<bool> {
+    let Some(invitation) = account.invitation.take() else { return Ok(false) };
+    if is_valid_invitation(tx, invitation).await? { Ok(true) } else { Err(Refusal::InvitationExpired.into()) }
+}

@@ -1,0 +1,137 @@
+//! The records that accompany accounts.
+
+use postern_core::assurance;
+use postern_core::factor::email_code::address_of;
+use postern_core::factor::has_second_factor;
+use postern_core::model::{
+    ChangeNumber, EmailAddress, FactorStrength, GroupName, RecoveryLink, Timestamp, User, UserId,
+};
+use postern_core::rules::limits;
+use serde::{Deserialize, Serialize};
+
+const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
+
+/// The account that has an address, can restore it, or reserves it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct AddressEntry {
+    pub user: UserId,
+    /// Whether the account has given the address up, and it stays taken until the owner or an operator releases it.
+    pub is_reserved: bool,
+}
+
+/// The account that has or had a security key.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct CredentialEntry {
+    pub user: UserId,
+    /// Whether the key was removed. Such a tombstone tells a removed passkey from one that the store has never seen.
+    pub is_removed: bool,
+}
+
+/// What lists show an account as.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Standing {
+    Invited,
+    NotEnrolled,
+    WithCode,
+    WithKey,
+    Disabled,
+}
+
+/// What an account is searched, filtered and sorted by. Texts are in lower case.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct PersonRow {
+    pub display_name: Option<String>,
+    pub user_name: String,
+    pub address: String,
+    /// The current and former addresses, normalised.
+    pub addresses: Vec<String>,
+    pub groups: Vec<GroupName>,
+    pub standing: Standing,
+    pub has_role: bool,
+    /// Whether the account has an invitation that was neither accepted nor revoked.
+    pub has_invitation: bool,
+    /// The accounts that have issued and resent that invitation.
+    pub invited_by: Vec<UserId>,
+    pub created_at: Timestamp,
+    /// The start of the day (UTC) of the last sign-in, so that further sign-ins leave the row as it is.
+    pub last_sign_in: Timestamp,
+}
+
+impl PersonRow {
+    /// Returns `None` unless the user is an account.
+    pub fn of(user: &User) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        // An account with an unreadable address is still listed.
+        let address = address_of(user).ok().flatten();
+        let invitation = account.invitation.filter(|invitation| !invitation.is_revoked);
+        let last_sign_in = account.last_sign_in.as_millis();
+        Some(Self {
+            display_name: account.display_name.as_deref().map(str::to_lowercase),
+            user_name: account.user_name.to_string(),
+            address: address.as_ref().map(|address| address.to_string().to_lowercase()).unwrap_or_default(),
+            addresses: address.iter().chain(account.address_history()).map(EmailAddress::normalized).collect(),
+            groups: account.groups.clone(),
+            standing: standing(user),
+            has_role: account.role.is_some(),
+            has_invitation: invitation.is_some(),
+            invited_by: invitation
+                .iter()
+                .flat_map(|it| [it.issuer, it.resent_by])
+                .flatten()
+                .map(|it| it.account)
+                .collect(),
+            created_at: account.created_at,
+            last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
+        })
+    }
+}
+
+fn standing(user: &User) -> Standing {
+    if user.is_disabled() {
+        Standing::Disabled
+    } else if user.is_invited() {
+        Standing::Invited
+    } else if !assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() {
+        Standing::WithKey
+    } else if has_second_factor(user) {
+        Standing::WithCode
+    } else {
+        Standing::NotEnrolled
+    }
+}
+
+/// A position in a sorted list of people: the sort key of the last row of a page.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct PeopleCursor {
+    pub number: i64,
+    pub text: String,
+    pub id: UserId,
+}
+
+/// A job for what a change to an account means for the records of other features.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct FollowUp {
+    pub account: UserId,
+    /// Whether OpenID Connect grants may have ended.
+    pub ends_grants: bool,
+    /// Whether invitations that the account has sent may have become void.
+    pub withdraws_invitations: bool,
+    /// Set if a change of address was reverted, which suspends the API keys that were issued since.
+    pub restored_since: Option<ChangeNumber>,
+}
+
+/// The contents of a recovery link.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct RecoveryTicket {
+    pub user: UserId,
+    pub link: RecoveryLink,
+}
+
+impl RecoveryTicket {
+    /// Returns whether this is the account's current, unexpired link. Its issuer must be checked too.
+    pub fn is_current(&self, user: &User, now: Timestamp) -> bool {
+        let issued_at = self.link.issued_at;
+        let is_live = issued_at <= now + limits::CLOCK_SKEW && now < issued_at + limits::RECOVERY_LINK_LIFETIME;
+        is_live && user.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
+    }
+}

@@ -1,0 +1,156 @@
+//! The store keys of visitors and accounts. They are identity data, so that one commit can change any of them. Email
+//! codes belong to a session.
+
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{self, RecordKey};
+use postern_core::factor::email_code::{PendingEmailCode, Purpose};
+use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Timestamp, User, UserId, UserName};
+use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
+use postern_core::seal::LookupKey;
+
+use super::records::{AddressEntry, CredentialEntry, FollowUp, PeopleCursor, PersonRow, RecoveryTicket};
+
+/// The name of user records.
+pub const USER: &str = "user";
+
+/// The retention and the capacity of the log of [`deletions`].
+pub(crate) const DELETIONS_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
+
+/// The owner of the slot whose records are derived from the accounts.
+const DERIVED: &str = "people";
+
+/// Returns the slot of everything that is deleted with a user.
+pub fn slot(id: UserId) -> String {
+    Key::identity_slot(id)
+}
+
+/// Returns the user to whom a value belongs.
+pub fn owner(key: &Key) -> Option<UserId> {
+    key.identity_owner()?.parse().ok()
+}
+
+/// A visitor or an account.
+pub fn user(id: UserId) -> RecordKey<User> {
+    RecordKey::new(slot(id), USER)
+}
+
+/// The attempt counter of a kind of factor.
+pub fn attempts(id: UserId, kind: &FactorKind) -> Key {
+    engine::attempts_key(&user(id), kind)
+}
+
+/// One category of a user's activity log.
+pub fn activity(id: UserId, category: ActivityCategory) -> RecordKey<Event> {
+    RecordKey::new(slot(id), category.name())
+}
+
+/// The window of an account's renewals of its recovery codes.
+pub(crate) fn recovery_renewals(id: UserId) -> Key {
+    Key::new(id, "recovery-renewals")
+}
+
+/// The account of a normalised address.
+pub(crate) fn address(lookup: &LookupKey, normalized: &str) -> RecordKey<AddressEntry> {
+    RecordKey::new(Key::identity_slot(lookup.name("account", normalized)), "account-of-address")
+}
+
+/// The account of a credential ID (WebAuthn Level 3 §7.1, step 26).
+pub(crate) fn credential(lookup: &LookupKey, id: &[u8]) -> RecordKey<CredentialEntry> {
+    RecordKey::new(Key::identity_slot(lookup.name("credential", &BASE64URL_NOPAD.encode(id))), "account-of-credential")
+}
+
+/// The account that has or had a user name.
+pub(crate) fn user_name(lookup: &LookupKey, name: &UserName) -> RecordKey<UserId> {
+    RecordKey::new(Key::identity_slot(lookup.name("user name", name.as_str())), "account-of-name")
+}
+
+/// The log of the ids of deleted accounts, which stops a restore from reviving them.
+pub(crate) fn deletions() -> Key {
+    Key::new(Key::identity_slot("accounts"), "deletions")
+}
+
+/// When the newest invitation expires.
+pub(crate) fn last_invitation() -> RecordKey<Timestamp> {
+    RecordKey::new(Key::identity_slot("accounts"), "last-invitation")
+}
+
+/// Since when `unused_days` has been set. A restore begins that period again, because it loses when accounts were used.
+pub(crate) fn deleting_unused_since() -> RecordKey<Timestamp> {
+    RecordKey::new(Key::identity_slot(DERIVED), "unused-began")
+}
+
+/// Returns whether a value is derived from the accounts. Backups leave it out, and a restore rebuilds it.
+pub(crate) fn is_derived(key: &Key) -> bool {
+    key.identity_owner() == Some(DERIVED)
+}
+
+/// Exists from a restore or an upgrade until the derived records are rebuilt.
+pub(crate) fn rebuild_marker() -> Key {
+    Key::new(PORTAL_SLOT, "rebuild-needed")
+}
+
+/// The ids of the enabled administrators.
+pub(crate) fn administrators() -> RecordKey<Vec<UserId>> {
+    RecordKey::new(Key::identity_slot(DERIVED), "administrators")
+}
+
+/// Returns the bucket of an account in the list of people. Ids are random.
+pub(super) fn bucket_of(id: UserId) -> u8 {
+    id.as_bytes()[0]
+}
+
+/// An account's row in the list of people.
+pub(super) fn person(id: UserId) -> RecordKey<PersonRow> {
+    RecordKey::ordered(Key::identity_slot(DERIVED), people_index(bucket_of(id)), id)
+}
+
+/// A page of the rows of a bucket.
+pub(super) fn people(bucket: u8, after: Option<String>, limit: usize) -> IndexRange {
+    IndexRange { slot: Key::identity_slot(DERIVED), index: people_index(bucket), order: Order::Ascending, after, limit }
+}
+
+fn people_index(bucket: u8) -> String {
+    format!("person/{bucket:02x}")
+}
+
+/// A record that is overwritten with every change to a bucket. Only its revision matters.
+pub(super) fn people_changed(bucket: u8) -> RecordKey<()> {
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed/{bucket:02x}"))
+}
+
+/// The associated data of a cursor into the list of people.
+pub(super) fn people_cursor() -> RecordKey<PeopleCursor> {
+    RecordKey::new("links", "people-cursor")
+}
+
+/// The associated data of a recovery link.
+pub(crate) fn recovery_ticket() -> RecordKey<RecoveryTicket> {
+    RecordKey::new("links", "recovery-link")
+}
+
+/// The associated data of a queued follow-up.
+pub(crate) fn follow_up() -> RecordKey<FollowUp> {
+    RecordKey::new("jobs", "follow-up")
+}
+
+/// A session's latest email code for `purpose`.
+pub fn email_code(session: SessionHandle, purpose: Purpose) -> RecordKey<PendingEmailCode> {
+    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()))
+}
+
+/// The attempt counter of that code.
+pub fn email_code_attempts(session: SessionHandle, purpose: Purpose) -> Key {
+    Key::new(session, format_args!("tries/mail-code/{}", purpose.name()))
+}
+
+/// The window of the email codes that a session has requested.
+pub(crate) fn email_code_sends(session: SessionHandle) -> Key {
+    Key::new(session, "sends")
+}
+
+/// The consecutive wrong email codes for a normalised address, from all sessions.
+pub(crate) fn email_code_failures(lookup: &LookupKey, normalized: &str) -> Key {
+    Key::new(lookup.name("address", normalized), "guesses")
+}

@@ -1,0 +1,213 @@
+//! The unique keys of accounts: addresses, credential IDs and user names. They follow from an account's record, and
+//! change in its commit.
+//!
+//! The former addresses of an account with a second factor stay reserved, even after its deletion. Otherwise anybody who
+//! reads the mailbox could sign up under the address, and inherit its access to applications.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::factor::email_code::{self, address_of};
+use postern_core::factor::security_key;
+use postern_core::model::{Refusal, Timestamp, User, UserId, UserName};
+use postern_core::seal::LookupKey;
+
+use super::records::{AddressEntry, CredentialEntry};
+use super::tables;
+
+/// How long the removal of a security key is remembered at most.
+const TOMBSTONE_TTL: Duration = Duration::from_hours(90 * 24);
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AddressClaim {
+    Current,
+    /// The address was replaced, which can be undone until this time.
+    Restorable(Timestamp),
+    Reserved,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CredentialClaim {
+    Current,
+    Removed,
+}
+
+/// The unique keys that an account has. A visitor has none.
+#[derive(Default)]
+pub(super) struct UniqueKeys {
+    /// By normalised address.
+    addresses: BTreeMap<String, AddressClaim>,
+    credentials: BTreeMap<Vec<u8>, CredentialClaim>,
+    user_name: Option<UserName>,
+    /// Whether addresses stay reserved when the account gives them up.
+    reserves_addresses: bool,
+    /// Whether applications may know the user name, so that it stays taken for ever.
+    has_signed_in: bool,
+}
+
+impl UniqueKeys {
+    /// Leaves out what cannot be read, so that a corrupt factor stays removable.
+    pub fn of(user: &User, now: Timestamp) -> Self {
+        let Some(account) = &user.account else { return Self::default() };
+        let reserves_addresses = account.is_permanent() || assurance::requires_second_factor(user);
+        let mut addresses = BTreeMap::new();
+        for (address, until) in restorable_addresses(user, now) {
+            let claim = if reserves_addresses { AddressClaim::Reserved } else { AddressClaim::Restorable(until) };
+            addresses.insert(address, claim);
+        }
+        addresses.extend(current_address(user).map(|address| (address, AddressClaim::Current)));
+        let removed = account.removed_credentials().map(|id| (id.to_vec(), CredentialClaim::Removed));
+        let current = credentials(user).map(|id| (id, CredentialClaim::Current));
+        Self {
+            addresses,
+            credentials: removed.chain(current).collect(),
+            user_name: Some(account.user_name.clone()),
+            reserves_addresses,
+            has_signed_in: !user.is_invited(),
+        }
+    }
+
+    /// Returns what remains once the account is deleted.
+    pub fn after_deletion(&self) -> Self {
+        let credentials = self.credentials.keys().map(|id| (id.clone(), CredentialClaim::Removed)).collect();
+        Self { credentials, ..Self::default() }
+    }
+}
+
+/// Changes the unique keys of one account within a transaction.
+pub(super) struct UniqueIndex<'a, 'tx> {
+    pub tx: &'a mut Transaction<'tx>,
+    pub lookup: &'a LookupKey,
+    pub id: UserId,
+}
+
+impl UniqueIndex<'_, '_> {
+    /// Stages the difference between `before` and `after`. Calls the store only if there is one.
+    ///
+    /// # Errors
+    /// Refuses an address or a security key that another account has.
+    pub async fn update(&mut self, before: &UniqueKeys, after: &UniqueKeys) -> Result<()> {
+        for (address, claim) in &after.addresses {
+            match claim {
+                _ if before.addresses.get(address) == Some(claim) => {}
+                AddressClaim::Current => self.take_address(address).await?,
+                _ => self.give_up_address(address, Some(*claim)).await?,
+            }
+        }
+        let remainder = (before.reserves_addresses || after.reserves_addresses).then_some(AddressClaim::Reserved);
+        for address in before.addresses.keys() {
+            if !after.addresses.contains_key(address) {
+                self.give_up_address(address, remainder).await?;
+            }
+        }
+        for (credential, claim) in &after.credentials {
+            match claim {
+                _ if before.credentials.get(credential) == Some(claim) => {}
+                CredentialClaim::Current => self.take_credential(credential).await?,
+                CredentialClaim::Removed => self.give_up_credential(credential, true).await?,
+            }
+        }
+        for credential in before.credentials.keys() {
+            if !after.credentials.contains_key(credential) {
+                self.give_up_credential(credential, false).await?;
+            }
+        }
+        Ok(self.update_user_name(before, after).await?)
+    }
+
+    async fn take_address(&mut self, address: &str) -> Result<()> {
+        let key = tables::address(self.lookup, address);
+        if let Some(entry) = self.tx.get(&key).await?.filter(|entry| entry.user != self.id) {
+            let owner = self.tx.get(&tables::user(entry.user)).await?.unwrap_or_default();
+            if owner.account.is_some() && current_address(&owner).as_deref() == Some(address) {
+                return Err(Refusal::AddressTaken.into());
+            }
+            if let Some(until) = restorable_until(&owner, address, self.tx.now) {
+                return Err(Refusal::AddressReplaced { until }.into());
+            }
+            if entry.is_reserved {
+                return Err(Refusal::AddressReserved.into());
+            }
+        }
+        Ok(self.tx.put(&key, &AddressEntry { user: self.id, is_reserved: false }, None)?)
+    }
+
+    /// Leaves `remainder` of the claim to an address. Does not touch one that is reserved already, or was released.
+    async fn give_up_address(&mut self, address: &str, remainder: Option<AddressClaim>) -> Result<(), InternalError> {
+        let key = tables::address(self.lookup, address);
+        let entry = self.tx.get(&key).await?;
+        let Some(entry) = entry.filter(|entry| entry.user == self.id && !entry.is_reserved) else { return Ok(()) };
+        match remainder {
+            Some(AddressClaim::Restorable(until)) => self.tx.put(&key, &entry, Some(until))?,
+            Some(_) => self.tx.put(&key, &AddressEntry { is_reserved: true, ..entry }, None)?,
+            None => self.tx.delete(&key),
+        }
+        Ok(())
+    }
+
+    async fn take_credential(&mut self, credential: &[u8]) -> Result<()> {
+        let key = tables::credential(self.lookup, credential);
+        if let Some(entry) = self.tx.get(&key).await?.filter(|entry| entry.user != self.id && !entry.is_removed) {
+            let owner = self.tx.get(&tables::user(entry.user)).await?.unwrap_or_default();
+            if credentials(&owner).any(|other| other == credential) {
+                return Err(Refusal::AlreadyEnrolled.into());
+            }
+        }
+        Ok(self.tx.put(&key, &CredentialEntry { user: self.id, is_removed: false }, None)?)
+    }
+
+    async fn give_up_credential(&mut self, credential: &[u8], leaves_tombstone: bool) -> Result<(), InternalError> {
+        let key = tables::credential(self.lookup, credential);
+        if self.tx.get(&key).await?.is_none_or(|entry| entry.user != self.id) {
+            return Ok(());
+        }
+        if leaves_tombstone {
+            let expires_at = self.tx.now + TOMBSTONE_TTL;
+            return self.tx.put(&key, &CredentialEntry { user: self.id, is_removed: true }, Some(expires_at));
+        }
+        self.tx.delete(&key);
+        Ok(())
+    }
+
+    /// The new name was found to be free in this transaction; see [`super::user_names`].
+    async fn update_user_name(&mut self, before: &UniqueKeys, after: &UniqueKeys) -> Result<(), InternalError> {
+        if before.user_name == after.user_name {
+            return Ok(());
+        }
+        if let Some(name) = before.user_name.as_ref().filter(|_| !before.has_signed_in) {
+            let key = tables::user_name(self.lookup, name);
+            if self.tx.get(&key).await? == Some(self.id) {
+                self.tx.delete(&key);
+            }
+        }
+        match &after.user_name {
+            Some(name) => self.tx.put(&tables::user_name(self.lookup, name), &self.id, None),
+            None => Ok(()),
+        }
+    }
+}
+
+/// Returns the user's address, normalised.
+pub(super) fn current_address(user: &User) -> Option<String> {
+    Some(address_of(user).ok()??.normalized())
+}
+
+/// Returns until when an account can restore a normalised address.
+pub(super) fn restorable_until(user: &User, address: &str, now: Timestamp) -> Option<Timestamp> {
+    restorable_addresses(user, now).find(|(former, _)| former == address).map(|(_, until)| until)
+}
+
+fn restorable_addresses(user: &User, now: Timestamp) -> impl Iterator<Item = (String, Timestamp)> {
+    user.account.iter().flat_map(move |account| account.former_addresses(now)).filter_map(|former| {
+        let state = email_code::State::read(&former.record.state).ok()?;
+        Some((state.address.normalized(), former.restorable_until()))
+    })
+}
+
+/// Returns the credential IDs of the user's readable security keys, including suspended ones.
+pub(super) fn credentials(user: &User) -> impl Iterator<Item = Vec<u8>> {
+    let keys = user.all_factors().filter(|factor| factor.kind == security_key::KIND);
+    keys.filter_map(|factor| security_key::State::read(&factor.state).ok()).map(|key| key.credential_id)
+}
