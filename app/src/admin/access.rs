@@ -4,47 +4,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::assurance;
+use postern_core::engine::Transaction;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, FactorStrength, Network, Permission,
-    Refusal, Secret, SessionContext, User,
+    AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, FactorStrength, Issuer, Network,
+    Permission, Refusal, Secret, SessionContext, User,
 };
 use postern_core::port::Count;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 use super::error::{AdminRefusal, Result};
-use super::service::AdminService;
+use super::operator::Operator;
+use super::service::{AdminService, account_mut, has_confirmed_key};
 use crate::audit::{Action, Actor, ActorKind, ActorToken, AuditEvent};
 use crate::email::AccountChange;
 use crate::session::Notes;
-use crate::users::{SessionState, checked_name};
+use crate::users::{SessionState, checked_name, tables};
 
 /// The maximum number of admin tokens of an account.
 const MAX_TOKENS: usize = 10;
 
 /// The longest lifetime of an admin token, in days.
 const MAX_TOKEN_DAYS: u64 = 365;
-
-/// Who is calling the use cases.
-#[derive(Clone)]
-pub(super) struct Operator {
-    pub actor: Actor,
-    permissions: Vec<Permission>,
-    network: Option<Network>,
-    /// Whether changes need a step-up first.
-    is_stale: bool,
-    /// The confirmed key that proved the session.
-    key: Option<FactorId>,
-    session: Option<SessionContext>,
-}
-
-impl Operator {
-    /// Returns an operator who may do everything.
-    pub fn unrestricted(kind: ActorKind, name: Option<String>) -> Self {
-        let actor = Actor { kind, name, ..Actor::ANONYMOUS };
-        Self { actor, permissions: Permission::ALL.to_vec(), network: None, is_stale: false, key: None, session: None }
-    }
-}
 
 /// Hands out the [`AdminService`] with the permissions of a request. Routes get nothing else, so they cannot forget to
 /// authenticate.
@@ -86,7 +67,7 @@ impl Authorizer {
         let backend = &self.0.backend;
         let value = text.parse::<AdminTokenValue>().ok();
         if let Some(value) = &value
-            && let Some((user, _)) = self.0.users.repository.load(value.0.user, backend.now()).await?
+            && let Some((user, _)) = self.0.repository.load(value.0.user, backend.now()).await?
             && let Some(grant) = user.role()
             && let Some(token) = assurance::valid_admin_tokens(&user, backend.now()).find(|token| token.matches(value))
         {
@@ -165,7 +146,7 @@ impl AdminService {
     /// Checks that the operator may use a permission now.
     pub(super) fn require(&self, permission: Permission) -> Result<(), AdminRefusal> {
         match (self.has(permission), permission.is_write() && self.operator.is_stale) {
-            (false, _) => Err(AdminRefusal::Forbidden),
+            (false, _) => Err(self.refuse(AdminRefusal::Forbidden, permission.scope())),
             (true, true) => Err(step_up()),
             (true, false) => Ok(()),
         }
@@ -178,12 +159,51 @@ impl AdminService {
 
     /// Checks that the operator is a person. A stolen admin token must not produce a role that outlasts it.
     pub(super) fn require_person(&self) -> Result<(), AdminRefusal> {
-        if self.operator.actor.kind == ActorKind::AdminToken { Err(AdminRefusal::NotWithToken) } else { Ok(()) }
+        if self.operator.actor.kind == ActorKind::AdminToken {
+            return Err(self.refuse(AdminRefusal::NotWithToken, "not with a token"));
+        }
+        Ok(())
+    }
+
+    /// Records that the operator has tried something that they may not do. `missing` says what they lack.
+    pub(super) fn refuse(&self, refusal: AdminRefusal, missing: &str) -> AdminRefusal {
+        self.audit.count_failure(self.event(Action::OperatorRefused).detail(missing));
+        refusal
+    }
+
+    /// Stamps something that the operator issues, so that it ends with their role. Returns `None` if the operator has
+    /// no account.
+    pub(super) async fn issue(&self, tx: &mut Transaction<'_>) -> Result<Option<Issuer>> {
+        let Some(id) = self.operator.actor.id else { return Ok(None) };
+        self.authorise_again(tx).await?;
+        let mut edit = self.users.edit(tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
+        let change = account_mut(&mut edit.user)?.changes.advance(tx.now);
+        self.users.save(tx, edit).await?;
+        Ok(Some(Issuer { account: id, change }))
+    }
+
+    /// Makes the commit depend on the operator's role, which may have ended since the request was authorised. Otherwise
+    /// two administrators could lock each other out at the same moment.
+    pub(super) async fn authorise_again(&self, tx: &mut Transaction<'_>) -> Result<()> {
+        let Some(id) = self.operator.actor.id else { return Ok(()) };
+        let user = tx.get(&tables::user(id)).await?.unwrap_or_default();
+        if self.is_still_authorised(&user) { Ok(()) } else { Err(AdminRefusal::Forbidden.into()) }
+    }
+
+    /// Returns whether the operator's session or token still has its permissions. `user` is the operator's account.
+    fn is_still_authorised(&self, user: &User) -> bool {
+        let Operator { actor, permissions, session, .. } = &self.operator;
+        let has_permissions =
+            user.role().is_some_and(|grant| permissions.iter().all(|it| grant.role.permissions().contains(it)));
+        let has_session = session.as_ref().is_some_and(|it| assurance::role_proof(user, it.session.handle).is_some());
+        let mut tokens = assurance::valid_admin_tokens(user, self.backend.now());
+        let has_token = actor.token.as_ref().is_some_and(|presented| tokens.any(|token| token.id == presented.id));
+        has_permissions && (has_session || has_token)
     }
 
     /// Returns an audit event by this operator.
     pub fn event(&self, action: Action) -> AuditEvent {
-        let event = self.users.audit.event(action, self.operator.actor.clone(), self.operator.network);
+        let event = self.audit.event(action, self.operator.actor.clone(), self.operator.network);
         AuditEvent { level: self.operator.key.map(|_| FactorStrength::Key.level()), ..event }
     }
 
@@ -211,10 +231,12 @@ impl AdminService {
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
-        let created = self.users.update_account_with(id, |user, tx| {
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.users.edit(&mut tx, id).await?.ok_or(AdminRefusal::Forbidden)?;
             // The session may have been ended since it was authorised, and the token must not outlive that.
-            let is_current = assurance::role_proof(user, context.session.handle).is_some();
-            let grant = user.account.as_mut().and_then(|account| account.role.as_mut()).filter(|_| is_current);
+            let is_current = self.is_still_authorised(&edit.user);
+            let grant = account_mut(&mut edit.user)?.role.as_mut().filter(|_| is_current);
             let tokens = &mut grant.ok_or(AdminRefusal::Forbidden)?.tokens;
             tokens.retain(|token| tx.now < token.expires_at);
             if tokens.len() >= MAX_TOKENS {
@@ -223,9 +245,12 @@ impl AdminService {
             let expires_at = tx.now + Duration::from_hours(24 * new.days);
             tokens.push(AdminToken::new(&value, name.clone(), scopes.clone(), key, expires_at));
             let change = AccountChange::AdminTokenCreated(name.clone());
-            Ok(tx.record(user, context, &email_code::KIND, &change)?)
-        });
-        created.await.map(|()| value.to_text())
+            edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(value.to_text());
+            }
+        }
     }
 
     /// Revokes one of the operator's admin tokens. Does nothing if there is none with this id.
@@ -236,21 +261,15 @@ impl AdminService {
     pub async fn revoke_token(&self, token: AppPasswordId) -> Result<()> {
         let (context, _) = self.token_owner()?;
         let id = context.session.user;
-        self.users
-            .update_account_with(id, |user, tx| {
-                let grant = user.account.as_mut().and_then(|account| account.role.as_mut());
-                let removed = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next());
-                tx.audit
-                    .extend(removed.map(|it| self.event(Action::AdminTokenRevoked).about(id, user).detail(it.name)));
-                Ok(())
-            })
-            .await
+        let revoked = self.users.update_account(id, |user, effects| {
+            let grant = user.account.as_mut().and_then(|account| account.role.as_mut());
+            if let Some(token) = grant.and_then(|grant| grant.tokens.extract_if(.., |it| it.id == token).next()) {
+                effects.audit.push(self.event(Action::AdminTokenRevoked).about(id, user).detail(token.name));
+            }
+            Ok(())
+        });
+        Ok(revoked.await?)
     }
-}
-
-/// Returns whether the account has a usable key with which its role works.
-pub(super) fn has_confirmed_key(user: &User) -> bool {
-    user.factors.iter().any(|factor| assurance::is_confirmed_for_role(user, factor.id))
 }
 
 fn step_up() -> AdminRefusal {

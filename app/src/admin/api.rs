@@ -16,14 +16,14 @@ use super::invitees::{InviteeFields, parse_groups};
 use super::operation::{AccountOperation, parse};
 use super::service::AdminService;
 use super::views::{
-    AccountSummary, AccountView, Diagnosis, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink,
+    AccountPage, AccountView, Diagnosis, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink,
     TokenImportReport,
 };
 use crate::api::header::bearer_token;
 use crate::api::prelude::*;
 use crate::audit::{AuditRecord, Verification};
 use crate::gate::AccessVerdict;
-use crate::partitions::Paged;
+use postern_core::engine::Paged;
 
 pub fn routes() -> ApiRouter<Authorizer> {
     routes!(list_accounts)
@@ -86,18 +86,9 @@ struct AddressPath {
     address: String,
 }
 
-/// A page of accounts.
-#[derive(Serialize, ToSchema)]
-struct AccountList {
-    /// The accounts. A page may be empty and still have a successor.
-    items: Vec<AccountSummary>,
-    /// The `cursor` of the next page, or null at the end.
-    next: Option<String>,
-}
-
 /// List accounts
 ///
-/// Returns up to 50 accounts, newest first.
+/// Returns up to 50 accounts, including invited ones, and how many match in all.
 #[utoipa::path(
     get,
     path = "/accounts",
@@ -106,7 +97,7 @@ struct AccountList {
     security(("adminToken" = ["accounts:read"])),
     params(AccountQuery, Cursor),
     responses(
-        (status = OK, description = "A page of accounts.", body = AccountList),
+        (status = OK, description = "A page of accounts.", body = AccountPage),
         ErrorResponses<TokenRoute>,
     ),
 )]
@@ -114,9 +105,8 @@ async fn list_accounts(
     admin: AdminService,
     Query(query): Query<AccountQuery>,
     Query(Cursor { cursor }): Query<Cursor>,
-) -> ApiResult<Json<AccountList>> {
-    let Paged { items, next } = admin.accounts(&query, cursor).await?;
-    Ok(Json(AccountList { items, next }))
+) -> ApiResult<Json<AccountPage>> {
+    Ok(Json(admin.accounts(&query, cursor).await?))
 }
 
 /// Get an account

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use data_encoding::HEXLOWER;
-use postern_core::engine::{InternalError, Update};
+use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Secret, Timestamp};
-use postern_core::rules::limits::CLOCK_SKEW;
+use postern_core::port::Expect;
 use serde::{Deserialize, Serialize};
 
 use super::error::{AdminRefusal, Result};
@@ -14,8 +14,8 @@ use super::service::{AccountRef, AdminService};
 use crate::audit::{Action, AuditEvent};
 use crate::gate::AccessVerdict;
 use crate::oidc::{
-    Application, ApplicationFields, ApplicationSettings, Claims, MAX_APPLICATIONS, Provider, RefusedRequest, Registry,
-    Source,
+    Application, ApplicationFields, ApplicationSettings, Claims, MAX_APPLICATIONS, Provider, RefusedRequest, Source,
+    tables,
 };
 
 /// An application, without its secret.
@@ -93,9 +93,12 @@ impl AdminService {
         let secret = (!is_public).then(|| self.new_secret());
         let application =
             Application::new(client_id, secret.as_ref().map(|it| it.expose().as_str()), Source::Store, settings);
-        let key = Registry::key(&application.client_id);
-        let update = self.backend.records.update(&key, self.backend.now());
-        if !self.save_application(&update, &application, Action::ApplicationRegistered).await? {
+        let key = tables::application(&application.client_id);
+        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
+        tx.expect(&key, Expect::Absent);
+        tx.put(&key, &application, None)?;
+        self.audit.stage(&mut tx, self.application_event(Action::ApplicationRegistered, &application))?;
+        if !tx.commit().await? {
             return Err(InternalError::Contended.into());
         }
         Ok(self.credentials(application, secret))
@@ -132,8 +135,16 @@ impl AdminService {
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is not in the store.
     pub async fn remove_application(&self, application: &str) -> Result<()> {
-        let client_id = self.find_stored_application(application).await?.client_id.clone();
-        self.update_application(&client_id, Action::ApplicationRemoved, |_| ()).await.map(drop)
+        let key = tables::application(&self.find_stored_application(application).await?.client_id);
+        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
+        loop {
+            let application = tx.get(&key).await?.ok_or(AdminRefusal::NoApplication)?;
+            tx.delete(&key);
+            self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, &application))?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
     }
 
     /// Publishes new signing keys, and returns when they begin to sign: after a day, so that no sign-in fails. With
@@ -182,23 +193,21 @@ impl AdminService {
         action: Action,
         change: impl Fn(&mut Application),
     ) -> Result<Application> {
-        let key = Registry::key(client_id);
-        let mut update = self.backend.records.update(&key, self.backend.now());
+        let key = tables::application(client_id);
+        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
         loop {
-            let mut application: Application = update.load().await?.ok_or(AdminRefusal::NoApplication)?;
+            let mut application = tx.get(&key).await?.ok_or(AdminRefusal::NoApplication)?;
             change(&mut application);
-            if self.save_application(&update, &application, action).await? {
+            tx.put(&key, &application, None)?;
+            self.audit.stage(&mut tx, self.application_event(action, &application))?;
+            if tx.commit().await? {
                 return Ok(application);
             }
         }
     }
 
-    /// Writes an application with its audit event. Returns `false` on a conflict.
-    async fn save_application(&self, update: &Update<'_>, application: &Application, action: Action) -> Result<bool> {
-        let event = AuditEvent { application: Some(application.audit_name()), ..self.event(action) };
-        // A deletion cannot have side effects, so a removal writes a record that has already expired.
-        let expires_at = (action == Action::ApplicationRemoved).then(|| event.at - CLOCK_SKEW);
-        Ok(self.users.audit.write(update, application, expires_at, Some(event.detail(&application.client_id))).await?)
+    fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
+        AuditEvent { application: Some(application.audit_name()), ..self.event(action) }.detail(&application.client_id)
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.

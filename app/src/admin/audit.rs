@@ -13,8 +13,8 @@ use super::error::{AdminRefusal, Result};
 use super::operation::non_blank;
 use super::service::AdminService;
 use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
-use crate::partitions::Paged;
 use crate::users::Coverage;
+use postern_core::engine::Paged;
 
 /// The number of events on a page.
 const PAGE_SIZE: usize = 50;
@@ -114,15 +114,16 @@ impl AdminService {
     /// Fails if the operator may not read the audit log, or a member of the query is invalid.
     pub async fn audit_events(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditRecord>> {
         let filter = self.prepare_query(query).await?;
-        Ok(self.users.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
+        Ok(self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
     }
 
-    /// Returns the latest events of one account, which the help desk may see too.
+    /// Returns the latest events of one account, which the help desk may see too. Only the end of a large log is
+    /// searched, so a short page with a cursor does not mean that there are no more.
     pub(super) async fn recent_events(&self, id: UserId, limit: usize) -> Result<Paged<AuditRecord>> {
         self.require(ReadAccounts)?;
         self.catch_up().await;
         let filter = AuditFilter { account: Some(id), ..AuditFilter::default() };
-        Ok(self.users.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
+        Ok(self.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
     }
 
     /// Streams the matching events, oldest first and in constant memory. The export is audited itself.
@@ -136,7 +137,7 @@ impl AdminService {
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
         let filter = self.prepare_query(query).await?;
-        let audit = self.users.audit.clone();
+        let audit = self.audit.clone();
         metrics::best_effort("audit event", audit.record(self.event(Action::AuditExported)).await);
         // The state is the cursor, and whether nothing was written yet. `None` ends the stream.
         let batches = stream::try_unfold(Some((None, true)), move |state| {
@@ -152,7 +153,7 @@ impl AdminService {
         Ok(batches.boxed())
     }
 
-    /// Checks the hash chains and indexes of the whole audit log.
+    /// Checks the hash chains of the whole audit log.
     ///
     /// # Errors
     ///
@@ -160,21 +161,13 @@ impl AdminService {
     pub async fn verify_audit_log(&self) -> Result<Verification> {
         self.require(ReadAuditLog)?;
         self.catch_up().await;
-        Ok(self.users.audit.verify().await?)
+        Ok(self.audit.verify().await?)
     }
 
     pub(super) async fn statistics(&self) -> Result<Statistics> {
         self.require(ReadAccounts)?;
         self.catch_up().await;
-        Ok(Statistics {
-            days: self.users.audit.daily_counts().await?,
-            coverage: self.users.directory.coverage().await?,
-        })
-    }
-
-    /// Indexes what this instance has written, so that operators see their own changes. Reading goes on if it fails.
-    pub(super) async fn catch_up(&self) {
-        metrics::best_effort("indexing", self.users.indexer.flush().await);
+        Ok(Statistics { days: self.audit.daily_counts().await?, coverage: self.people.coverage().await? })
     }
 
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {

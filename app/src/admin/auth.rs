@@ -3,11 +3,13 @@
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use super::tables;
+use crate::audit::{Actor, ActorKind};
 use crate::backend::Backend;
 use postern_core::engine::Result;
 use postern_core::metrics;
 use postern_core::model::{FactorKind, Network, Refusal, Secret, Timestamp};
-use postern_core::port::{Key, Window, WorkOrder, WorkPriority, WorkSlot};
+use postern_core::port::{Window, WorkOrder, WorkPriority, WorkSlot};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, ThrottleState};
 use postern_core::seal::{LookupKey, PasswordHash};
@@ -58,6 +60,11 @@ impl AdminAuthenticator {
         Self { backend, admin, key: LookupKey::new(Secret::new(key)), last_accepted, local_attempts }
     }
 
+    /// Returns who has authenticated, for audit events.
+    pub(super) fn actor(&self) -> Actor {
+        Actor { kind: ActorKind::AdminPassword, name: Some(self.admin.user.clone()), ..Actor::ANONYMOUS }
+    }
+
     /// Returns whether the credentials are valid.
     ///
     /// Falls back to in-memory throttling if the store is down, so that operators can still investigate the outage.
@@ -82,7 +89,7 @@ impl AdminAuthenticator {
         // Reserve a pool slot first, so that a full queue does not consume an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.blocking_pool.reserve(order)?) };
-        let attempts_key = Key::new(backend.lookup.name("network", &network.to_string()), "tries/admin");
+        let attempts_key = tables::password_attempts(backend, network);
         let stored = backend.store.attempt(&attempts_key, &limits::ADMIN, &attempts_key, now).await.ok();
         let is_stored = stored.is_some();
         let attempt = match stored.map_or_else(|| self.count_locally(now), |(attempt, _)| attempt) {

@@ -36,6 +36,8 @@ pub enum AdminRefusal {
     NoInvitation,
     /// The operator may send this invitation again, but not change or revoke it.
     AdministratorsInvitation,
+    /// Another account has or had the user name.
+    UserNameTaken,
     /// None of the account's keys has the fingerprint.
     UnknownFingerprint,
     NoHardwareToken,
@@ -83,6 +85,7 @@ impl AdminRefusal {
             Self::FormerAddress => t!("admin-refusal-former-address"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
             Self::AdministratorsInvitation => t!("admin-refusal-administrators-invitation"),
+            Self::UserNameTaken => t!("import-name-taken"),
             Self::UnknownFingerprint => t!("admin-refusal-unknown-fingerprint"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
             Self::NoApplication => t!("admin-refusal-no-application"),
@@ -172,6 +175,7 @@ impl ToProblem for AdminRefusal {
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,
             Self::Ambiguous
             | Self::ApplicationReadOnly
+            | Self::UserNameTaken
             | Self::ApplicationNameTaken
             | Self::TooManyApplications
             | Self::LastAdministrator

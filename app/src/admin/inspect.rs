@@ -8,11 +8,13 @@ use utoipa::IntoParams;
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::operation::{non_blank, parse};
 use super::service::{AccountRef, AdminService};
-use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView};
+use super::views::{
+    AccountPage, AccountState, AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView,
+};
 use crate::gate::AccessVerdict;
 use crate::hardware_tokens::HardwareTokens;
-use crate::partitions::Paged;
-use crate::users::{AccountFilter, AccountStatus, FoundAccount, address_of};
+use crate::users::records::PeopleCursor;
+use crate::users::{AccountFilter, AccountOrder, AccountStatus, FoundAccount, address_of, is_valid_invitation};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
@@ -35,12 +37,14 @@ const MAX_EVENTS: usize = 30;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct AccountQuery {
-    /// An id, a current or former address, or the beginnings of words in a name or an address (3 characters or more).
+    /// An id, or words that are each a part of the name, the user name, or a current or former address.
     pub search: Option<String>,
     /// The name of a group.
     pub group: Option<String>,
-    /// `not-enrolled`, `disabled` or `has-role`.
+    /// `invited`, `active`, `not-enrolled`, `disabled` or `has-role`.
     pub status: Option<String>,
+    /// `newest` (the default), `name`, `address` or `last-sign-in`.
+    pub sort: Option<String>,
 }
 
 impl AccountQuery {
@@ -49,24 +53,39 @@ impl AccountQuery {
         let status =
             non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| AdminRefusal::invalid("status")));
         let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group"));
-        Ok(AccountFilter { search: self.search.clone(), group: group.transpose()?, status: status.transpose()? })
+        Ok(AccountFilter {
+            search: self.search.clone(),
+            group: group.transpose()?,
+            status: status.transpose()?,
+            has_invitation: false,
+        })
+    }
+
+    fn order(&self) -> Result<AccountOrder, AdminRefusal> {
+        let Some(name) = non_blank(self.sort.as_ref()) else { return Ok(AccountOrder::default()) };
+        AccountOrder::ALL.into_iter().find(|order| order.name() == name).ok_or_else(|| AdminRefusal::invalid("sort"))
     }
 }
 
 impl AdminService {
-    /// Returns a page of accounts, newest first, skipping corrupt records. A page may be short or empty and still have
-    /// a successor.
+    /// Returns a page of accounts, skipping corrupt records.
     ///
     /// # Errors
     ///
     /// Fails if the operator may not read accounts.
-    pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<Paged<AccountSummary>> {
+    pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.require(ReadAccounts)?;
-        let filter = query.parse()?;
-        self.catch_up().await;
-        let Paged { items, next } = self.users.directory.page(&filter, cursor, PAGE_SIZE).await?;
-        let summarize = |found| InternalError::skip_unreadable(self.summarize(found)).transpose();
-        Ok(Paged { items: items.iter().filter_map(summarize).collect::<Result<_, _>>()?, next })
+        let page = self.people.page(&query.parse()?, query.order()?, self.open_cursor(cursor)?, PAGE_SIZE).await?;
+        let mut items = Vec::new();
+        for found in self.repository.load_accounts(&page.ids).await? {
+            items.extend(InternalError::skip_unreadable(self.summarize(&found))?);
+        }
+        Ok(AccountPage { items, next: page.next, total: page.total })
+    }
+
+    pub(super) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
+        let open = |text: String| self.people.open_cursor(&text).ok_or_else(|| AdminRefusal::invalid("cursor"));
+        cursor.filter(|text| !text.is_empty()).map(open).transpose()
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
@@ -77,6 +96,7 @@ impl AdminService {
         Ok(Some(AccountSummary {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
+            state: AccountState::of(user),
             display_name: account.display_name.clone(),
             address: (&address).into(),
             created_at: account.created_at.rfc3339(),
@@ -104,11 +124,12 @@ impl AdminService {
         let factors =
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
-        let activity = self.users.activity.list(found.id, now).await?;
+        let activity = self.activity.list(found.id, now).await?;
         let history = user.account.iter().flat_map(Account::address_history);
         Ok(AccountView {
             id: summary.id,
             user_name: summary.user_name,
+            state: summary.state,
             display_name: summary.display_name,
             former_addresses: history.map(ToString::to_string).filter(|it| *it != summary.address.address).collect(),
             address: summary.address,
@@ -142,7 +163,7 @@ impl AdminService {
                 let mut reasons = Vec::new();
                 if let Ok(given) = account.to_string().parse::<EmailAddress>()
                     && given.normalized() != address.normalized()
-                    && self.users.index.is_protected(&given).await?
+                    && self.repository.is_reserved(&given).await?
                 {
                     reasons.push(Reason::AddressReserved);
                 }
@@ -175,18 +196,21 @@ impl AdminService {
     }
 
     async fn reason_without_account(&self, address: &EmailAddress) -> Result<Reason, InternalError> {
-        if self.users.index.is_protected(address).await? {
+        if self.repository.is_reserved(address).await? {
             return Ok(Reason::AddressReserved);
-        }
-        if let Some(invitation) = self.users.invitations.find_valid(address).await? {
-            return Ok(Reason::Invited { until: invitation.expires_at.rfc3339() });
         }
         Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
     }
 
     async fn reasons_with_account(&self, id: UserId, user: &User, now: Timestamp) -> Result<Vec<Reason>> {
         let mut reasons = Vec::from_iter(user.is_disabled().then_some(Reason::Disabled));
-        for kind in self.users.factors.kinds() {
+        if let Some(invitation) = user.invitation() {
+            let is_valid = is_valid_invitation(&mut self.backend.begin(), *invitation).await?;
+            let until = invitation.expires_at.rfc3339();
+            reasons.push(if is_valid { Reason::Invited { until } } else { Reason::InvitationExpired });
+            return Ok(reasons);
+        }
+        for kind in self.users.factors().kinds() {
             if !second_factors(user).any(|record| record.kind == kind) {
                 continue;
             }

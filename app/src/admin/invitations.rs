@@ -1,28 +1,47 @@
-//! Invites people, one at a time or from a file.
+//! Invites people, one at a time or from a file. An invitation creates the account.
 
 use std::collections::BTreeSet;
 
+use postern_core::engine::{Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
-use postern_core::model::{EmailAddress, GroupName, Language, Refusal};
-use postern_core::port::{Lane, SideEffects};
+use postern_core::model::{
+    Account, EmailAddress, FactorRecord, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
+};
 use postern_core::rules::limits;
 
-use super::error::{AdminRefusal, Result};
+use super::error::{AdminRefusal, Result, UseCaseError};
 use super::invitees::InviteeFile;
-use super::service::AdminService;
+use super::service::{AdminService, account_mut};
 use super::views::{Invitation, InvitationReport};
 use crate::audit::Action;
 use crate::import::FileProblem;
-use crate::partitions::Paged;
-use crate::users::{InvitationRecord, Invitee};
+use crate::users::{AccountFilter, AccountOrder, Invitee, UserEdit, address_factor, address_of, tables, user_names};
 use crate::{email, i18n};
 
 /// The number of invitations on a page.
 const PAGE_SIZE: usize = 200;
 
+/// An invitation that is part of a transaction.
+struct Staged {
+    invitation: Invitation,
+    /// The groups that the account had before.
+    earlier_groups: Vec<GroupName>,
+    /// Whether the person had a valid invitation that gives the same.
+    is_repetition: bool,
+}
+
+/// What an invitation does to the groups of somebody who was invited before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Groups {
+    /// For a file, which says everything about a person, and whose report names the groups that were removed.
+    Replace,
+    KeepUnlessGiven,
+}
+
 impl AdminService {
-    /// Emails an invitation, which allows sign-up even when it is closed. An earlier one is extended, and keeps its
-    /// names unless `invitee` has others. Its groups are replaced if the operator may change groups.
+    /// Creates an invited account and emails its invitation, which admits the person even if sign-up is closed. Somebody
+    /// who was invited before gets a new one, and keeps their names unless `invitee` has others. Their groups are replaced
+    /// if `invitee` has any.
     ///
     /// # Errors
     ///
@@ -30,13 +49,12 @@ impl AdminService {
     /// administrator's invitation, need `accounts:manage`.
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
-        self.check_is_free(&invitee.address).await?;
-        self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await
+        Ok(self.commit_invitation(&invitee, Groups::KeepUnlessGiven).await?.invitation)
     }
 
     /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default.
-    /// Nothing is written unless all rows are valid. People who have an account or this very invitation are skipped, so
-    /// repeating an interrupted import completes it.
+    /// Nothing is written unless all rows are valid, and then each person is one commit. People who have signed in or
+    /// have this very invitation are skipped, so repeating an interrupted import completes it.
     ///
     /// # Errors
     ///
@@ -60,106 +78,84 @@ impl AdminService {
             let Invitee { address, user_name, .. } = &invitee;
             if !addresses.insert(address.normalized()) || user_name.clone().is_some_and(|name| !names.insert(name)) {
                 problems.push(FileProblem::new(&place, t!("import-duplicate")));
-            } else if self.has_account(address).await? {
-                report.have_account += 1;
-                report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
-            } else if self.users.index.is_protected(address).await? {
-                problems.push(FileProblem::new(&place, t!("import-address-reserved")));
-            } else if let Some(name) = user_name
-                && !self.users.user_names.is_available(name, address).await?
-            {
-                problems.push(FileProblem::new(&place, t!("import-name-taken")));
-            } else {
-                let earlier = self.users.invitations.load(address).await?;
-                match self.merge(invitee.clone(), earlier.clone()) {
-                    Err(refusal) => problems.push(FileProblem::new(&place, refusal.message())),
-                    Ok(new) if earlier.is_some_and(|it| it.is_same_as(&new, self.backend.now())) => {
-                        report.already_invited += 1;
-                    }
-                    Ok(_) => invitees.push(invitee),
+                continue;
+            }
+            // A trial, whose transaction is dropped.
+            match self.stage_invitation(&mut self.backend.begin(), &invitee, Groups::Replace).await {
+                Ok(staged) if staged.is_repetition => report.already_invited += 1,
+                Ok(_) => invitees.push(invitee),
+                Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AccountDisabled))) => {
+                    report.have_account += 1;
+                    report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
                 }
+                Err(UseCaseError::Refused(refusal)) => problems.push(FileProblem::new(&place, refusal.message())),
+                Err(error) => return Err(error),
             }
         }
         if !problems.is_empty() {
             return Err(AdminRefusal::from(problems).into());
         }
         for invitee in invitees {
-            let earlier = self.users.invitations.find_valid(&invitee.address).await?;
-            let earlier_groups = earlier.map(|earlier| earlier.invitee.groups).unwrap_or_default();
-            let sent = self.send_invitation(&invitee.address, |earlier| self.merge(invitee.clone(), earlier)).await?;
-            report.add(&sent, &earlier_groups);
+            let staged = self.commit_invitation(&invitee, Groups::Replace).await?;
+            report.add(&staged.invitation, &staged.earlier_groups);
         }
         Ok(report)
     }
 
     /// Sends an invitation again, even an expired one, and extends it. Nothing else changes, not even who vouches for
-    /// it.
+    /// it. The extension ends with the operator's role.
     ///
     /// # Errors
     ///
-    /// `NoInvitation`, or as [`Self::invite`].
+    /// `NoInvitation` if the address has none, or it was accepted or revoked.
     pub async fn resend_invitation(&self, address: &EmailAddress) -> Result<Invitation> {
         self.require(SupportAccounts)?;
-        self.check_is_free(address).await?;
-        self.send_invitation(address, |earlier| earlier.ok_or(AdminRefusal::NoInvitation)).await
+        let mut tx = self.backend.begin();
+        loop {
+            let resent_by = self.issue(&mut tx).await?;
+            let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
+            let sent = self.send_invitation(&mut tx, &mut edit, PendingInvitation { resent_by, ..invitation })?;
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(sent);
+            }
+        }
     }
 
-    /// Revokes an invitation.
+    /// Revokes an invitation. The account stays, without its groups, and cannot sign in until it is invited again.
     ///
     /// # Errors
     ///
-    /// `NoInvitation` if the address has none. Revoking an administrator's invitation needs `accounts:manage`.
+    /// As [`Self::resend_invitation`]. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke_invitation(&self, address: &EmailAddress) -> Result<()> {
         self.require(SupportAccounts)?;
-        let key = self.users.invitations.key(address);
-        let now = self.backend.now();
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = self.backend.begin();
         loop {
-            let mut record: InvitationRecord = update.load().await?.ok_or(AdminRefusal::NoInvitation)?;
-            if record.is_from_administrator() && !self.has(ManageAccounts) {
-                return Err(AdminRefusal::AdministratorsInvitation.into());
+            self.authorise_again(&mut tx).await?;
+            let (mut edit, _) = self.edit_invitation(&mut tx, address).await?;
+            if has_administrators_grants(&edit.user) && !self.has(ManageAccounts) {
+                return Err(self.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
             }
-            // A deletion cannot have side effects, so this writes a record that has already expired.
-            record.expires_at = now - limits::CLOCK_SKEW;
-            let event = self.event(Action::InvitationRevoked).address(address);
-            if self.users.audit.write(&update, &record, Some(record.expires_at), Some(event)).await? {
-                if let Some(name) = &record.invitee.user_name {
-                    self.users.user_names.reserve(name, address, record.expires_at).await?;
-                }
+            self.users.revoke_invitation(&mut tx, &mut edit).await?;
+            self.save(&mut tx, edit, self.event(Action::InvitationRevoked).address(address).into()).await?;
+            if tx.commit().await? {
                 return Ok(());
             }
         }
     }
 
-    /// Returns a page of invitations, including those that expired within 30 days. Each page is sorted by address.
+    /// Returns a page of the invitations that were neither accepted nor revoked, sorted by address.
     ///
     /// # Errors
     ///
     /// Fails if the operator may not read accounts.
     pub async fn invitations(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
         self.require(ReadAccounts)?;
-        let mut page = self.users.invitations.page(cursor, PAGE_SIZE).await?;
-        page.items.sort_by_key(|record| record.invitee.address.normalized());
-        Ok(page.map(|record| Invitation::new(record, self.backend.now())))
-    }
-
-    /// Returns the record for a new invitation, with what it leaves open filled in from an earlier one.
-    fn merge(&self, new: Invitee, earlier: Option<InvitationRecord>) -> Result<InvitationRecord, AdminRefusal> {
-        let is_administrator = self.has(ManageAccounts);
-        let invitee = match earlier {
-            Some(earlier) if earlier.is_from_administrator() && !is_administrator => {
-                let is_unchanged = new.display_name.is_none() || new.display_name == earlier.invitee.display_name;
-                return if is_unchanged { Ok(earlier) } else { Err(AdminRefusal::AdministratorsInvitation) };
-            }
-            Some(InvitationRecord { invitee: earlier, .. }) => Invitee {
-                display_name: new.display_name.or(earlier.display_name),
-                user_name: new.user_name.or(earlier.user_name),
-                ..new
-            },
-            None => new,
-        };
-        let expires_at = self.backend.now() + limits::INVITATION_LIFETIME;
-        Ok(InvitationRecord { invitee, expires_at, is_sent: false, was_sent_by_administrator: is_administrator })
+        let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
+        let page = self.people.page(&filter, AccountOrder::Address, self.open_cursor(cursor)?, PAGE_SIZE).await?;
+        let accounts = self.repository.load_accounts(&page.ids).await?;
+        let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, self.backend.now())).collect();
+        Ok(Paged { items, next: page.next })
     }
 
     fn require_for(&self, invitee: &Invitee) -> Result<(), AdminRefusal> {
@@ -167,54 +163,143 @@ impl AdminService {
         if invitee.needs_administrator() { self.require(ManageAccounts) } else { Ok(()) }
     }
 
-    async fn check_is_free(&self, address: &EmailAddress) -> Result<()> {
-        if self.has_account(address).await? {
-            return Err(Refusal::AddressTaken.into());
+    async fn commit_invitation(&self, invitee: &Invitee, groups: Groups) -> Result<Staged> {
+        let mut tx = self.backend.begin();
+        loop {
+            let staged = self.stage_invitation(&mut tx, invitee, groups).await?;
+            if tx.commit().await? {
+                return Ok(staged);
+            }
         }
-        if self.users.index.is_protected(address).await? {
-            return Err(Refusal::AddressReserved.into());
+    }
+
+    async fn stage_invitation(&self, tx: &mut Transaction<'_>, invitee: &Invitee, groups: Groups) -> Result<Staged> {
+        let issuer = self.issue(tx).await?;
+        let mut edit = match self.edit_invited(tx, &invitee.address).await? {
+            Some(edit) => edit,
+            None => self.create_invited(tx, invitee).await?,
+        };
+        let earlier = account_mut(&mut edit.user)?.clone();
+        let is_from_administrator = self.has(ManageAccounts);
+        let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
+            self.apply_invitee(tx, &mut edit, invitee, groups).await?;
+            PendingInvitation { expires_at: tx.now, is_revoked: false, is_from_administrator, issuer, resent_by: None }
+        } else {
+            // The help desk can only send an administrator's invitation again.
+            let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
+            let Some(invitation) = earlier.invitation.filter(|it| !it.is_revoked && !changes_name) else {
+                return Err(self.refuse(AdminRefusal::AdministratorsInvitation, ManageAccounts.scope()).into());
+            };
+            PendingInvitation { resent_by: issuer, ..invitation }
+        };
+        let had_the_same =
+            |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
+        let is_repetition =
+            earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
+        let invitation = self.send_invitation(tx, &mut edit, invitation)?;
+        self.users.save(tx, edit).await?;
+        Ok(Staged { invitation, earlier_groups: earlier.groups, is_repetition })
+    }
+
+    /// Gives an invited account the names, groups and language of `invitee`.
+    async fn apply_invitee(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        invitee: &Invitee,
+        groups: Groups,
+    ) -> Result<()> {
+        let account = account_mut(&mut edit.user)?;
+        account.display_name = invitee.display_name.clone().or(account.display_name.take());
+        account.language = invitee.language;
+        if groups == Groups::Replace || !invitee.groups.is_empty() {
+            account.groups.clone_from(&invitee.groups);
+        }
+        let is_newly_vouched_for =
+            self.has(ManageAccounts) && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
+        if invitee.user_name.is_some() || is_newly_vouched_for {
+            account.user_name = self.user_name_for(tx, edit.id, invitee).await?;
         }
         Ok(())
     }
 
-    async fn has_account(&self, address: &EmailAddress) -> Result<bool> {
-        Ok(self.users.index.find_by_address(address, self.backend.now()).await?.is_some())
+    async fn create_invited(&self, tx: &mut Transaction<'_>, invitee: &Invitee) -> Result<UserEdit<'_>> {
+        let id = self.backend.entropy.id();
+        let user_name = self.user_name_for(tx, id, invitee).await?;
+        let mut edit = self.users.create(tx, id);
+        edit.user.account = Some(Account::new(user_name, invitee.language, tx.now));
+        let email = address_factor(&invitee.address, self.backend.entropy.id(), tx.now);
+        // Nobody has shown yet that they can read this mailbox.
+        edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
+        Ok(edit)
     }
 
-    /// Stores and emails the invitation that `prepare` makes of the address's earlier one.
-    async fn send_invitation(
-        &self,
-        address: &EmailAddress,
-        prepare: impl Fn(Option<InvitationRecord>) -> Result<InvitationRecord, AdminRefusal>,
-    ) -> Result<Invitation> {
-        let key = self.users.invitations.key(address);
-        let now = self.backend.now();
-        let expires_at = now + limits::INVITATION_LIFETIME;
-        let mut update = self.backend.records.update(&key, now);
-        let mut record = loop {
-            let record = InvitationRecord { expires_at, is_sent: false, ..prepare(update.load().await?)? };
-            let Invitee { address, user_name, groups, .. } = &record.invitee;
-            if let Some(name) = user_name
-                && !self.users.user_names.reserve(name, address, record.kept_until()).await?
-            {
-                return Err(AdminRefusal::from(vec![FileProblem::new("", t!("import-name-taken"))]).into());
-            }
-            let mut event = self.event(Action::InvitationSent).address(address);
-            event.detail =
-                (!groups.is_empty()).then(|| groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(" "));
-            if self.users.audit.write(&update, &record, Some(record.kept_until()), Some(event)).await? {
-                break record;
-            }
-        };
-        self.users.invitations.open_period(record.expires_at).await?;
-        let Invitee { address, language, .. } = &record.invitee;
-        let email = i18n::with_language(*language, || email::invitation(self.emails.sender(), address.clone(), now));
-        self.emails.enqueue(Lane::Bulk, &email).await?;
-        // After a conflict, the invitation was accepted, revoked or replaced.
-        if update.load::<InvitationRecord>().await?.is_some_and(|stored| stored.invitee == record.invitee) {
-            record.is_sent = true;
-            update.write(&record, Some(record.kept_until()), SideEffects::default()).await?;
+    async fn user_name_for(&self, tx: &mut Transaction<'_>, id: UserId, invitee: &Invitee) -> Result<UserName> {
+        match &invitee.user_name {
+            Some(name) if user_names::is_available(&self.backend, tx, name, id).await? => Ok(name.clone()),
+            Some(_) => Err(AdminRefusal::UserNameTaken.into()),
+            None => Ok(user_names::generate(&self.backend, tx, id, &invitee.address, self.has(ManageAccounts)).await?),
         }
-        Ok(Invitation::new(record, now))
     }
+
+    /// Begins a change to the invited account that has an address. Returns `None` if no account has it.
+    async fn edit_invited(&self, tx: &mut Transaction<'_>, address: &EmailAddress) -> Result<Option<UserEdit<'_>>> {
+        let Some(found) = self.repository.find_by_address(address, tx.now).await? else { return Ok(None) };
+        let Some(mut edit) = self.users.edit(tx, found.id).await? else { return Ok(None) };
+        if !edit.user.is_invited() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if edit.user.is_disabled() {
+            return Err(Refusal::AccountDisabled.into());
+        }
+        self.check_target(&edit.user)?;
+        self.users.end_withdrawn_invitation(tx, &mut edit).await?;
+        Ok(Some(edit))
+    }
+
+    /// Like [`Self::edit_invited`], for an invitation that was not revoked.
+    async fn edit_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        address: &EmailAddress,
+    ) -> Result<(UserEdit<'_>, PendingInvitation)> {
+        let edit = match self.edit_invited(tx, address).await {
+            Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::AddressTaken))) => None,
+            edit => edit?,
+        };
+        let invitation = edit.as_ref().and_then(|edit| edit.user.invitation().copied()).filter(|it| !it.is_revoked);
+        Ok(edit.zip(invitation).ok_or(AdminRefusal::NoInvitation)?)
+    }
+
+    /// Gives an account an invitation that lasts from now on, with its email and its audit event.
+    pub(super) fn send_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        invitation: PendingInvitation,
+    ) -> Result<Invitation> {
+        let now = tx.now;
+        let expires_at = now + limits::INVITATION_LIFETIME;
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        let account = account_mut(&mut edit.user)?;
+        account.invitation = Some(PendingInvitation { expires_at, ..invitation });
+        let mut event = self.event(Action::InvitationSent).address(&address);
+        let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
+        event.detail = (!groups.is_empty()).then(|| groups.join(" "));
+        let email = i18n::with_language(account.language, || email::invitation(self.emails.sender(), address, now));
+        self.emails.stage(tx, email)?;
+        tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
+        edit.effects.audit.push(event.about(edit.id, &edit.user));
+        Ok(Invitation::of(&edit.user, now).ok_or(AdminRefusal::NoInvitation)?)
+    }
+}
+
+/// Returns whether an invited account has something that only an administrator can give.
+fn has_administrators_grants(user: &User) -> bool {
+    user.invitation().is_some_and(|invitation| invitation.is_from_administrator)
+        || user.account.as_ref().is_some_and(|account| !account.groups.is_empty())
+}
+
+fn gives_the_same(a: &Account, b: &Account) -> bool {
+    a.user_name == b.user_name && a.display_name == b.display_name && a.groups == b.groups && a.language == b.language
 }

@@ -2,33 +2,31 @@
 
 use std::time::Duration;
 
-use serde::{Deserialize, Serialize};
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::Network;
+use postern_core::port::Expect;
 
 use super::service::AdminService;
-use postern_core::engine::{InternalError, Result};
-use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, PORTAL_SLOT, SideEffects};
+use super::tables::{self, LogFilter};
+use crate::audit::{Action, Actor};
 
 /// How long the log filter stays in the store for other instances to pick up.
 const TTL: Duration = Duration::from_hours(1);
 
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct LogFilter {
-    pub filter: String,
-    pub set_at: Timestamp,
-}
-
 impl AdminService {
-    /// Publishes a log filter to all instances.
+    /// Records that an operator has changed the log filter, and publishes it to all instances.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn save_log_filter(&self, filter: &str) -> Result<()> {
+    pub(super) async fn save_log_filter(&self, filter: &str, actor: Actor, network: Network) -> Result<()> {
+        let event = self.audit.event(Action::LogLevelChanged, actor, Some(network)).detail(filter);
+        // The filter applies even during an outage, when it is needed most. Its event then waits with the failures.
+        self.audit.record(event.clone()).await.inspect_err(|_| self.audit.count_failure(event))?;
         let now = self.backend.now();
         let record = LogFilter { filter: filter.to_owned(), set_at: now };
         let records = &self.backend.records;
-        records.write(&key(), Expect::Anything, &record, Some(now + TTL), SideEffects::default(), now).await?;
+        records.write(&tables::log_filter(), Expect::Anything, &record, Some(now + TTL), now).await?;
         Ok(())
     }
 
@@ -38,11 +36,7 @@ impl AdminService {
     ///
     /// Fails if the store is unavailable.
     pub async fn log_filter(&self) -> Result<Option<LogFilter>> {
-        let found = self.backend.records.load(&key(), self.backend.now()).await;
+        let found = self.backend.records.load(&tables::log_filter(), self.backend.now()).await;
         Ok(InternalError::skip_unreadable(found)?.map(|(record, _)| record))
     }
-}
-
-fn key() -> Key {
-    Key::new(PORTAL_SLOT, "log-filter")
 }

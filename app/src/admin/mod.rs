@@ -3,13 +3,14 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `access` | who the operator is: the command line, a session with a role, or an admin token |
+//! | `operator`, `access` | who the operator is: the command line, a session with a role, or an admin token |
 //! | `service`, `roles`, `operation` | changing accounts and their roles |
 //! | `inspect`, `views` | listing and diagnosing accounts |
 //! | `invitations`, `hardware_tokens`, `applications`, `audit` | the other use cases |
 //! | `invitees` | reading the people to invite from forms and files |
 //! | `console`, `api` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
+//! | `tables` | what the status routes store |
 
 mod access;
 mod api;
@@ -24,9 +25,11 @@ mod invitations;
 mod invitees;
 mod log_filter;
 mod operation;
+mod operator;
 mod roles;
 mod service;
 pub mod status_api;
+mod tables;
 mod views;
 
 use std::sync::Arc;
@@ -39,12 +42,13 @@ pub use auth::{Admin, AdminAuthenticator, Login};
 pub(crate) use console::samples::samples;
 pub use error::{AdminRefusal, Result, UseCaseError};
 pub use inspect::AccountQuery;
-pub use log_filter::LogFilter;
 pub use operation::{AccountOperation, OperationKind};
+pub(crate) use operator::Operator;
 pub use service::{AccountRef, AdminService};
+pub use tables::LogFilter;
 pub use views::{
-    AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView, HardwareTokenView, Invitation,
-    InvitationReport, IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
+    AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView,
+    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
 };
 
 use crate::ui::Routes;

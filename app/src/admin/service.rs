@@ -1,28 +1,33 @@
-//! Changes to accounts by operators. Each is audited in the write that makes it. Owners are notified of changes to their
+//! Changes to accounts by operators. Each is one commit with its audit event. Owners are notified of changes to their
 //! factors, address and role, which exposes social engineering of operators.
 
 use std::fmt::Display;
 use std::sync::Arc;
 
-use super::access::Operator;
 use super::error::{AdminRefusal, Result};
+use super::operator::Operator;
 use super::views::IssuedRecoveryLink;
-use crate::audit::{Action, ActorKind, AuditEvent};
+use crate::account::{AccountDeletion, DeletionReason};
+use crate::audit::{Action, AuditEvent, AuditLog};
 use crate::backend::Backend;
-use crate::clients::Clients;
+use crate::clients::{Clients, Suspension};
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
 use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::oidc::Provider;
+use crate::upkeep::Upkeep;
+use crate::users::records::RecoveryTicket;
 use crate::users::{
-    FoundAccount, UniqueKey, Users, address_of, checked_display_name, deletion_notifications, keys, set_address,
+    ActivityLog, FoundAccount, People, RECOVER, UserEdit, UserRepository, Users, address_of, checked_display_name,
+    has_address, is_valid_invitation, set_address, tables,
 };
-use postern_core::engine::InternalError;
+use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, EmailAddress, EventSource, FactorId, GroupName, Permission, RecoveryLink, Refusal, Secret, User, UserId,
+    Account, EmailAddress, EventSource, FactorId, GroupName, PendingInvitation, Permission, RecoveryLink, Refusal,
+    Secret, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
@@ -37,15 +42,21 @@ pub type AccountRef<'a> = &'a (dyn Display + Sync);
 /// The admin use cases, for one operator. Each checks that operator's permissions.
 #[derive(Clone)]
 pub struct AdminService {
-    pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
-    pub(super) emails: EmailQueue,
-    pub(super) email_codes: EmailCodes,
-    pub(super) hardware_tokens: HardwareTokens,
-    pub(super) gate: Gate,
-    pub(super) provider: Provider,
-    clients: Clients,
-    pub(super) operator: Operator,
+    pub(crate) backend: Arc<Backend>,
+    pub(crate) users: Users,
+    pub(crate) repository: UserRepository,
+    pub(crate) people: People,
+    pub(crate) activity: ActivityLog,
+    pub(crate) audit: AuditLog,
+    pub(crate) emails: EmailQueue,
+    pub(crate) email_codes: EmailCodes,
+    pub(crate) hardware_tokens: HardwareTokens,
+    pub(crate) gate: Gate,
+    pub(crate) provider: Provider,
+    pub(crate) clients: Clients,
+    pub(crate) deletion: AccountDeletion,
+    pub(crate) upkeep: Upkeep,
+    pub(crate) operator: Operator,
 }
 
 /// How a change to an account is recorded.
@@ -62,21 +73,6 @@ impl From<AuditEvent> for Change {
 }
 
 impl AdminService {
-    /// Returns the service for the command line, which needs no role because it has access to the store.
-    pub(crate) fn new(users: Users, email_codes: EmailCodes, clients: Clients, gate: Gate, provider: Provider) -> Self {
-        Self {
-            backend: Arc::clone(&users.backend),
-            emails: users.notifier.emails.clone(),
-            hardware_tokens: HardwareTokens::new(users.clone()),
-            operator: Operator::unrestricted(ActorKind::CommandLine, None),
-            users,
-            email_codes,
-            gate,
-            provider,
-            clients,
-        }
-    }
-
     pub(super) fn acting_as(&self, operator: Operator) -> Self {
         Self { operator, ..self.clone() }
     }
@@ -88,8 +84,12 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn unblock(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_target(SupportAccounts, account).await?;
-        self.reset_all_attempts(&found).await?;
-        self.update_account(&found, |_| Ok(self.notify(AccountChange::Unblocked))).await
+        self.reset_email_code_failures(&found.user).await?;
+        self.update_account(found.id, |edit| {
+            self.reset_attempts(edit);
+            Ok(self.notified_change(AccountChange::Unblocked))
+        })
+        .await
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
@@ -100,13 +100,15 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_other_target(SupportAccounts, account).await?;
-        // The failed attempts applied to the factors being removed.
-        self.reset_all_attempts(&found).await?;
-        self.update_account(&found, |user| {
+        self.reset_email_code_failures(&found.user).await?;
+        self.update_account(found.id, |edit| {
+            // The failed attempts applied to the factors being removed.
+            self.reset_attempts(edit);
+            let user = &mut edit.user;
             assurance::revoke_factors(user, None, |factor| factor.kind != email_code::KIND);
             assurance::revoke_access(user, None);
             account_mut(user)?.forget_devices();
-            Ok(self.notify(AccountChange::FactorsReset))
+            Ok(self.notified_change(AccountChange::FactorsReset))
         })
         .await
     }
@@ -117,11 +119,11 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
-        self.update_account(&self.find_other_target(SupportAccounts, account).await?, |user| {
+        self.update_account(self.find_other_target(SupportAccounts, account).await?.id, |UserEdit { user, .. }| {
             let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
             let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
             assurance::revoke_factors(user, None, |factor| factor.id == id);
-            let mut change = self.notify(AccountChange::FactorRemoved(factor.name));
+            let mut change = self.notified_change(AccountChange::FactorRemoved(factor.name));
             change.event.factor = Some(factor.kind);
             Ok(change)
         })
@@ -135,14 +137,15 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
-        self.update_account(&self.find_target(SupportAccounts, account).await?, |user| {
-            Ok(self.notify(self.confirm_key(user, fingerprint)?))
+        self.update_account(self.find_target(SupportAccounts, account).await?.id, |edit| {
+            Ok(self.notified_change(self.confirm_key(edit, fingerprint)?))
         })
         .await
     }
 
     /// Approves the key with this fingerprint, and confirms it for the account's role if it has one.
-    pub(super) fn confirm_key(&self, user: &mut User, fingerprint: &str) -> Result<AccountChange> {
+    pub(super) fn confirm_key(&self, edit: &mut UserEdit<'_>, fingerprint: &str) -> Result<AccountChange> {
+        let UserEdit { id, user, effects, .. } = edit;
         if user.role().is_some() {
             self.require_person()?;
         }
@@ -155,6 +158,9 @@ impl AdminService {
         if let Some(grant) = &mut account_mut(user)?.role {
             grant.confirmed_keys.retain(|id| others.contains(id));
             grant.confirmed_keys.push(key.id);
+            // The fingerprint stays out of the log, because whoever confirms a key must get it from its owner.
+            let event = self.event(Action::RoleKeyConfirmed).about(*id, user);
+            effects.audit.push(event.detail(format_args!("{} ({})", key.name, key.id)));
         }
         Ok(if was_approved { AccountChange::KeyConfirmed(key.name) } else { AccountChange::KeyApproved(key.name) })
     }
@@ -167,49 +173,63 @@ impl AdminService {
     /// See [`Self::apply`].
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         let found = self.find_other_target(SupportAccounts, account).await?;
-        let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
-        // Clear lockouts, which would otherwise block enrolling a replacement factor.
-        self.reset_all_attempts(&found).await?;
-        self.update_account(&found, |user| {
-            if user.is_disabled() {
+        self.reset_email_code_failures(&found.user).await?;
+        let mut tx = self.backend.begin();
+        let link = loop {
+            let issuer = self.issue(&mut tx).await?;
+            let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: tx.now, issuer };
+            let mut edit = self.edit(&mut tx, found.id).await?;
+            if edit.user.is_disabled() {
                 return Err(Refusal::AccountDisabled.into());
             }
-            account_mut(user)?.recovery_link = Some(link);
-            Ok(self.notify(AccountChange::RecoveryLinkIssued))
-        })
-        .await?;
+            account_mut(&mut edit.user)?.recovery_link = Some(link);
+            // A lockout would block enrolling a replacement factor.
+            self.reset_attempts(&mut edit);
+            self.save(&mut tx, edit, self.notified_change(AccountChange::RecoveryLinkIssued)).await?;
+            if tx.commit().await? {
+                break link;
+            }
+        };
+        let url =
+            self.backend.seal_link(RECOVER, &tables::recovery_ticket(), &RecoveryTicket { user: found.id, link })?;
         let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
-        Ok(IssuedRecoveryLink { url: Secret::new(self.users.links.recovery_url(found.id, link)?), expires_at })
+        Ok(IssuedRecoveryLink { url: Secret::new(url), expires_at })
     }
 
-    /// Changes an account's email address. Revokes all access, and all "This wasn't me" and recovery links.
+    /// Changes an account's email address. Revokes all access, and all "This wasn't me" and recovery links. An invitation
+    /// that is still valid is sent to the new address.
     ///
     /// # Errors
     ///
     /// See [`Self::apply`].
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
-        let found = self.find_target(ManageAccounts, account).await?;
-        let now = self.backend.now();
-        self.users.index.reserve(UniqueKey::Address(new), found.id, now).await?;
-        let replaced = AccountChange::AddressReplaced(new.masked());
-        let old_address_notifications = self.users.notifier.prepare_for_operator(found.id, &found.user, &replaced)?;
-        self.update_account(&found, |user| {
-            set_address(user, new, None, self.backend.entropy.id(), now)?;
+        let id = self.find_target(ManageAccounts, account).await?.id;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            let UserEdit { user, effects, .. } = &mut edit;
+            if !has_address(user, new)? {
+                effects.notify_of_operator(user, &AccountChange::AddressReplaced(new.masked()))?;
+            }
+            set_address(user, new, None, self.backend.entropy.id(), tx.now)?;
             // Nobody has shown yet that they can read this mailbox.
             user.find_by_kind_mut(&email_code::KIND).into_iter().for_each(|email| email.last_used_at = None);
             assurance::revoke_access(user, None);
             let account = account_mut(user)?;
             account.recovery_link = None;
-            account.changes.invalidate_links(now);
-            let Change { event, notification } = self.notify(AccountChange::AddressChanged(new.masked()));
-            Ok(Change { event: event.address(new), notification })
-        })
-        .await?;
-        metrics::best_effort("address reservation", self.users.index.reload_and_renew_entries(found.id).await);
-        if address_of(&found.user)?.is_some_and(|old| old.normalized() != new.normalized()) {
-            self.users.notifier.send(old_address_notifications, now).await;
+            account.changes.invalidate_links(tx.now);
+            if let Some(invitation) = account.invitation
+                && is_valid_invitation(&mut tx, invitation).await?
+            {
+                let resent_by = self.issue(&mut tx).await?;
+                self.send_invitation(&mut tx, &mut edit, PendingInvitation { resent_by, ..invitation })?;
+            }
+            let Change { event, notification } = self.notified_change(AccountChange::AddressChanged(new.masked()));
+            self.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
         }
-        Ok(())
     }
 
     /// Releases a reserved former email address, making it available for sign-up.
@@ -219,8 +239,14 @@ impl AdminService {
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.require(ManageAccounts)?;
-        self.users.index.free_address(address, None).await?;
-        Ok(self.users.audit.record(self.event(Action::AddressReleased).address(address)).await?)
+        let mut tx = self.backend.begin();
+        loop {
+            self.users.release_address(&mut tx, address, None).await?;
+            self.audit.stage(&mut tx, self.event(Action::AddressReleased).address(address))?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
     }
 
     /// Revokes the account's sessions, pending sign-ins, trusted browsers and admin tokens.
@@ -229,13 +255,13 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn end_all_sessions(&self, account: AccountRef<'_>) -> Result<()> {
-        self.update_account(&self.find_target(SupportAccounts, account).await?, |user| {
+        self.update_account(self.find_target(SupportAccounts, account).await?.id, |UserEdit { user, .. }| {
             user.sessions.clear();
             let account = account_mut(user)?;
             account.end_sign_ins();
             account.trusted_browsers.clear();
             account.revoke_admin_tokens();
-            Ok(self.notify(AccountChange::SessionsEnded))
+            Ok(self.notified_change(AccountChange::SessionsEnded))
         })
         .await
     }
@@ -248,7 +274,7 @@ impl AdminService {
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
         let found = self.find_target(SupportAccounts, account).await?;
         let name = checked_display_name(name)?;
-        self.update_account(&found, |user| {
+        self.update_account(found.id, |UserEdit { user, .. }| {
             account_mut(user)?.display_name.clone_from(&name);
             Ok(self.event(Action::AccountRenamed).into())
         })
@@ -261,7 +287,7 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn set_group(&self, account: AccountRef<'_>, group: &GroupName, is_member: bool) -> Result<()> {
-        self.update_account(&self.find_target(ManageAccounts, account).await?, |user| {
+        self.update_account(self.find_target(ManageAccounts, account).await?.id, |UserEdit { user, .. }| {
             let groups = &mut account_mut(user)?.groups;
             groups.retain(|current| current != group);
             if is_member {
@@ -275,27 +301,25 @@ impl AdminService {
         .await
     }
 
-    /// Disables an account: ends all its access, suspends its API keys and reserves its addresses. Its factors, groups
-    /// and history are kept, and it never expires.
+    /// Disables an account: ends all its access, voids what it has issued, suspends its API keys and reserves its
+    /// addresses. Its factors, groups and history are kept, and it is never deleted as unused.
     ///
     /// # Errors
     ///
     /// See [`Self::apply`].
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
-        let mut found = self.find_leaver(SupportAccounts, account).await?;
-        self.step_down(&found).await?;
-        // API keys are other records. They are suspended first, so that an interruption cannot leave a disabled account
-        // with working keys, and again afterwards for those that were activated meanwhile.
-        self.suspend_api_keys(found.id, true).await?;
-        // Makes the index entries permanent before the account is.
-        assurance::disable(&mut found.user, self.backend.now());
-        self.update_account(&found, |user| {
-            assurance::disable(user, self.backend.now());
-            Ok(self.event(Action::AccountDisabled).into())
-        })
-        .await?;
-        self.users.index.reload_and_renew_entries(found.id).await?;
-        Ok(self.suspend_api_keys(found.id, true).await?)
+        let id = self.find_leaver(SupportAccounts, account).await?;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            self.require_successor(&mut tx, &edit).await?;
+            assurance::disable(&mut edit.user, tx.now);
+            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
+            self.save(&mut tx, edit, self.event(Action::AccountDisabled).into()).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
     }
 
     /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived.
@@ -304,43 +328,25 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.find_target(SupportAccounts, account).await?;
-        if let Some(grant) = found.user.role() {
-            self.require_person()?;
-            self.list_administrator(found.id, Some(grant.role)).await?;
-        }
-        self.update_account(&found, |user| {
-            // The account may have been given a role since it was found.
-            if user.role().is_some() {
+        let id = self.find_target(SupportAccounts, account).await?.id;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            if edit.user.role().is_some() {
                 self.require_person()?;
             }
-            account_mut(user)?.disabled_at = None;
-            Ok(self.event(Action::AccountEnabled).into())
-        })
-        .await?;
-        self.suspend_api_keys(found.id, false).await?;
-        // A concurrent `disable` may have suspended the keys before they were resumed here.
-        let current = self.users.repository.load(found.id, self.backend.now()).await?;
-        if current.is_some_and(|(user, _)| user.is_disabled()) {
-            self.suspend_api_keys(found.id, true).await?;
-        }
-        Ok(())
-    }
-
-    /// Suspends or resumes the API keys of the account's current and former addresses, unless another account has the
-    /// address now. Those of an address that is reserved for a disabled account stay suspended.
-    async fn suspend_api_keys(&self, id: UserId, is_suspended: bool) -> Result<(), InternalError> {
-        let Some((user, _)) = self.users.repository.load(id, self.backend.now()).await? else { return Ok(()) };
-        let history = user.account.iter().flat_map(Account::address_history).cloned();
-        let addresses: Vec<EmailAddress> = address_of(&user)?.into_iter().chain(history).collect();
-        for address in addresses {
-            let owner = self.users.index.find_by_address(&address, self.backend.now()).await?;
-            if owner.is_none_or(|owner| owner.id == id) {
-                let is_suspended = is_suspended || self.users.index.is_disabled(&address, self.backend.now()).await?;
-                self.clients.set_suspended(&address, is_suspended).await?;
+            // A restore can leave two accounts with one address.
+            let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+            if self.repository.address_owner(&mut tx, &address).await? != Some(id) {
+                return Err(Refusal::AddressTaken.into());
+            }
+            account_mut(&mut edit.user)?.disabled_at = None;
+            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Enabled).await?;
+            self.save(&mut tx, edit, self.event(Action::AccountEnabled).into()).await?;
+            if tx.commit().await? {
+                return Ok(());
             }
         }
-        Ok(())
     }
 
     /// Deletes the account and all data that belongs to it, except its audit events.
@@ -349,24 +355,15 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn delete_account(&self, account: AccountRef<'_>) -> Result<()> {
-        let found = self.find_leaver(ManageAccounts, account).await?;
-        let now = self.backend.now();
-        self.step_down(&found).await?;
-        self.take_back_tokens(&found).await?;
-        let id = found.id;
-        let key = keys::user(found.id);
-        let mut update = self.backend.records.update(&key, now);
+        let id = self.find_leaver(ManageAccounts, account).await?;
+        let mut tx = self.backend.begin();
         loop {
-            let user: User = update.load().await?.ok_or(AdminRefusal::NoAccount)?;
-            self.check_target(&user)?;
-            let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
-            let notification = self.users.notifier.prepare_for_operator(id, &user, &AccountChange::Deleted)?;
-            let notifications = deletion_notifications(&user, notification, now)?;
-            self.users.index.renew_entries(id, &user, now).await?;
-            let event = self.event(Action::AccountDeleted).about(id, &user).address(&address);
-            if self.users.delete_record(&update, event).await? {
-                metrics::best_effort("account cleanup", self.users.purge_account(id, &user, &address, now).await);
-                self.users.notifier.send(notifications, now).await;
+            let mut edit = self.edit(&mut tx, id).await?;
+            self.require_successor(&mut tx, &edit).await?;
+            edit.effects.notify_of_operator(&edit.user, &AccountChange::Deleted)?;
+            let reason = DeletionReason::Requested { releases_address: false };
+            self.deletion.stage(&mut tx, edit, reason, self.event(Action::AccountDeleted)).await?;
+            if tx.commit().await? {
                 return Ok(());
             }
         }
@@ -377,15 +374,11 @@ impl AdminService {
         let text = account.to_string();
         let mut ids = Vec::new();
         if let Ok(address) = text.parse::<EmailAddress>() {
-            // A lookup by the current address must work even if the directory cannot be written.
-            metrics::best_effort("indexing", self.users.indexer.catch_up().await);
-            for id in self.users.directory.ids_with_address(&address).await? {
-                ids.extend(self.users.repository.load(id, self.backend.now()).await?.map(|_| id));
-            }
-            let current = self.users.index.find_by_address(&address, self.backend.now()).await?;
+            ids.extend(self.people.with_address(&address).await?);
+            let current = self.repository.find_by_address(&address, self.backend.now()).await?;
             ids.extend(current.map(|found| found.id).filter(|id| !ids.contains(id)));
         } else if let Ok(name) = text.trim().parse() {
-            ids.extend(self.users.user_names.find(&name).await?);
+            ids.extend(self.repository.find_by_name(&name).await?);
         } else {
             ids.extend(text.trim().parse::<UserId>());
         }
@@ -398,7 +391,7 @@ impl AdminService {
 
     pub(super) async fn find_account(&self, account: AccountRef<'_>) -> Result<FoundAccount> {
         let id = self.find_id(account).await?;
-        let found = self.users.repository.load(id, self.backend.now()).await?;
+        let found = self.repository.load(id, self.backend.now()).await?;
         let (user, _) = found.filter(|(user, _)| user.account.is_some()).ok_or(AdminRefusal::NoAccount)?;
         Ok(FoundAccount { id, user })
     }
@@ -416,7 +409,7 @@ impl AdminService {
     }
 
     async fn find_by_current_address(&self, address: &EmailAddress) -> Result<FoundAccount> {
-        if let Some(found) = self.users.index.find_by_address(address, self.backend.now()).await? {
+        if let Some(found) = self.repository.find_by_address(address, self.backend.now()).await? {
             return Ok(found);
         }
         // This fails with `NoAccount` unless somebody had the address.
@@ -425,11 +418,9 @@ impl AdminService {
     }
 
     /// Like [`Self::find_target`], but also finds an account by a former address.
-    async fn find_leaver(&self, permission: Permission, account: AccountRef<'_>) -> Result<FoundAccount> {
+    async fn find_leaver(&self, permission: Permission, account: AccountRef<'_>) -> Result<UserId> {
         self.require(permission)?;
-        let found = self.find_account(account).await?;
-        self.check_target(&found.user)?;
-        Ok(found)
+        self.find_id(account).await
     }
 
     /// Like [`Self::find_target`], for changes with which the last administrator could lock themselves out.
@@ -439,48 +430,84 @@ impl AdminService {
     }
 
     /// Returns a change of which the owner is notified.
-    pub(super) fn notify(&self, change: AccountChange) -> Change {
+    pub(super) fn notified_change(&self, change: AccountChange) -> Change {
         let event = AuditEvent { detail: change.name().map(str::to_owned), ..self.event(change.kind().into()) };
         Change { event, notification: Some(change) }
     }
 
-    /// Changes an account and records the change, in one write.
+    /// Changes one account and records the change.
     pub(super) async fn update_account(
         &self,
-        found: &FoundAccount,
-        mut change: impl FnMut(&mut User) -> Result<Change>,
+        id: UserId,
+        mut change: impl FnMut(&mut UserEdit<'_>) -> Result<Change>,
     ) -> Result<()> {
-        let id = found.id;
-        let now = self.backend.now();
-        self.users.index.renew_entries(id, &found.user, now).await?;
-        let changed = self.users.update_account_with(id, |user, tx| {
-            // The account may have been given a role since it was found.
-            self.check_target(user)?;
-            let mut ended_sessions: Vec<_> = user.sessions.iter().map(|session| session.handle).collect();
-            let Change { event, notification } = change(user)?;
-            ended_sessions.retain(|handle| user.session(*handle).is_none());
-            tx.audit.push(event.about(id, user));
-            if let Some(change) = notification {
-                let entry = self.users.activity.external_event(id, change.kind(), EventSource::Operator, tx.now)?;
-                tx.effects.event = Some(entry);
-                tx.notifications = self.users.notifier.prepare_for_operator(id, user, &change)?;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            let change = change(&mut edit)?;
+            self.save(&mut tx, edit, change).await?;
+            if tx.commit().await? {
+                return Ok(());
             }
-            Ok(ended_sessions)
-        });
-        let ended_sessions = changed.await?;
-        self.users.purge_sessions(&ended_sessions, now).await;
-        Ok(())
+        }
     }
 
-    async fn reset_all_attempts(&self, FoundAccount { id, user }: &FoundAccount) -> Result<(), InternalError> {
-        for kind in self.users.factors.kinds() {
-            self.backend.store.reset_attempts(&keys::attempts(*id, &kind)).await?;
+    /// Begins a change to an account that the operator may change. The commit fails if they lose their role meanwhile.
+    pub(super) async fn edit(&self, tx: &mut Transaction<'_>, id: UserId) -> Result<UserEdit<'_>> {
+        self.authorise_again(tx).await?;
+        let edit = self.users.edit(tx, id).await?.ok_or(AdminRefusal::NoAccount)?;
+        self.check_target(&edit.user)?;
+        Ok(edit)
+    }
+
+    /// Adds a changed account to the transaction, with the record of the change.
+    pub(super) async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
+        edit.effects.audit.push(change.event.about(edit.id, &edit.user));
+        if let Some(change) = change.notification {
+            edit.effects.log_external(change.kind(), EventSource::Operator)?;
+            edit.effects.notify_of_operator(&edit.user, &change)?;
         }
+        Ok(self.users.save(tx, edit).await?)
+    }
+
+    /// Checks that an administrator whose role is about to end leaves another one who could take over. The command line
+    /// can appoint one at any time. The commit fails if that one loses the role meanwhile.
+    pub(super) async fn require_successor(&self, tx: &mut Transaction<'_>, leaver: &UserEdit<'_>) -> Result<()> {
+        if !leaver.user.is_administrator() || self.is_command_line() {
+            return Ok(());
+        }
+        let others = tx.get(&tables::administrators()).await?.unwrap_or_default();
+        for id in others.into_iter().filter(|id| *id != leaver.id) {
+            let other = tx.get(&tables::user(id)).await?.unwrap_or_default();
+            if other.is_administrator() && (has_confirmed_key(&other) || !has_confirmed_key(&leaver.user)) {
+                return Ok(());
+            }
+        }
+        Err(AdminRefusal::LastAdministrator.into())
+    }
+
+    fn reset_attempts(&self, edit: &mut UserEdit<'_>) {
+        let id = edit.id;
+        edit.effects.resets.extend(self.users.factors().kinds().map(|kind| tables::attempts(id, &kind)));
+    }
+
+    /// This counter is a rate limit of an address, and so is no part of the account's commit.
+    async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
         Ok(self.backend.store.reset_attempts(&self.email_codes.failures_key(&address)).await?)
+    }
+
+    /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.
+    pub(super) async fn catch_up(&self) {
+        metrics::best_effort("audit event", self.upkeep.record_failures().await);
     }
 }
 
 pub(super) fn account_mut(user: &mut User) -> Result<&mut Account, AdminRefusal> {
     user.account.as_mut().ok_or(AdminRefusal::NoAccount)
+}
+
+/// Returns whether the account has a usable key with which its role works.
+pub(super) fn has_confirmed_key(user: &User) -> bool {
+    user.factors.iter().any(|factor| assurance::is_confirmed_for_role(user, factor.id))
 }

@@ -17,6 +17,7 @@ use super::service::AdminService;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
+use crate::audit::{Action, Actor};
 
 /// The maximum length of a log filter, in bytes.
 const MAX_FILTER_BYTES: usize = 1_000;
@@ -181,6 +182,7 @@ async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
 )]
 async fn set_log_filter(
     State(Operators(state)): State<Operators>,
+    Extension(network): Extension<Network>,
     Json(Logging { level }): Json<Logging>,
 ) -> Result<Json<Logging>, Problem> {
     let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("Invalid level: {hint}."));
@@ -189,7 +191,7 @@ async fn set_log_filter(
     }
     let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");
-    if let Err(error) = state.service.save_log_filter(&level).await {
+    if let Err(error) = state.service.save_log_filter(&level, state.authenticator.actor(), network).await {
         tracing::error!(?error, "failed to propagate the log filter to other instances");
     }
     Ok(Json(Logging { level }))
@@ -213,7 +215,13 @@ async fn authenticate(
     let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
     match state.authenticator.authenticate(network, Login { user, password }).await {
         Ok(true) => next.run(request).await,
-        Ok(false) => unauthorized(),
+        Ok(false) => {
+            let audit = &state.service.audit;
+            audit.count_failure(
+                audit.event(Action::OperatorRefused, Actor::ANONYMOUS, Some(network)).detail("password"),
+            );
+            unauthorized()
+        }
         Err(error) => error.to_problem().into_response(),
     }
 }

@@ -8,8 +8,8 @@ use utoipa::ToSchema;
 use crate::gate::ApplicationVerdict;
 use crate::hardware_tokens::InventoryRecord;
 use crate::import::FileProblem;
-use crate::users::{FoundAccount, InvitationRecord};
-use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, UserName};
+use crate::users::address_of;
+use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User};
 
 /// The schema of [`DisplayAddress`].
 #[derive(ToSchema)]
@@ -21,13 +21,51 @@ struct AddressMembers {
     ascii_address: String,
 }
 
+/// The stage of an account's life.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum AccountState {
+    /// The person has never signed in.
+    Invited,
+    /// The person has signed in.
+    Active,
+    /// An operator has disabled the account.
+    Disabled,
+}
+
+impl AccountState {
+    pub(super) fn of(user: &User) -> Self {
+        if user.is_disabled() {
+            Self::Disabled
+        } else if user.is_invited() {
+            Self::Invited
+        } else {
+            Self::Active
+        }
+    }
+}
+
+/// A page of a list of accounts.
+#[derive(Clone, Debug, Default, Serialize, ToSchema)]
+#[schema(as = AccountList)]
+pub struct AccountPage {
+    /// The accounts.
+    pub items: Vec<AccountSummary>,
+    /// The `cursor` of the next page, or null at the end.
+    pub next: Option<String>,
+    /// How many accounts match, on all pages.
+    pub total: usize,
+}
+
 /// An account in a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountSummary {
     /// The id, which never changes.
     pub id: String,
-    /// The unique name, which never changes and is never reused.
+    /// The unique name. From the first sign-in on, it never changes and is never reused.
     pub user_name: String,
+    /// Whether the account is invited, active or disabled.
+    pub state: AccountState,
     /// The name of the person.
     pub display_name: Option<String>,
     #[serde(flatten)]
@@ -58,8 +96,10 @@ pub struct AccountSummary {
 pub struct AccountView {
     /// The id, which never changes.
     pub id: String,
-    /// The unique name, which never changes and is never reused.
+    /// The unique name. From the first sign-in on, it never changes and is never reused.
     pub user_name: String,
+    /// Whether the account is invited, active or disabled.
+    pub state: AccountState,
     /// The name of the person.
     pub display_name: Option<String>,
     #[serde(flatten)]
@@ -180,8 +220,10 @@ pub enum Reason {
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.
     SignUpClosed,
-    /// There is no account, but the address has an invitation, valid until this time.
+    /// The account has not signed in yet. Its invitation is valid until this time.
     Invited { until: String },
+    /// The account has never signed in, and its invitation has expired or was revoked.
+    InvitationExpired,
     /// The factor is in backoff after too many failed attempts.
     FactorWaits { factor: String, until: String },
     /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
@@ -218,7 +260,7 @@ pub struct Diagnosis {
     pub applications: Vec<ApplicationVerdict>,
 }
 
-/// An invitation to create an account.
+/// The invitation of an account that has not signed in yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct Invitation {
     #[serde(flatten)]
@@ -226,8 +268,8 @@ pub struct Invitation {
     pub address: DisplayAddress,
     /// The name of the person.
     pub display_name: Option<String>,
-    /// The user name that is reserved for the account.
-    pub user_name: Option<String>,
+    /// The user name of the account.
+    pub user_name: String,
     /// The groups that the account starts with.
     #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
@@ -238,15 +280,18 @@ pub struct Invitation {
 }
 
 impl Invitation {
-    pub(super) fn new(InvitationRecord { invitee, expires_at, .. }: InvitationRecord, now: Timestamp) -> Self {
-        Self {
-            address: (&invitee.address).into(),
-            display_name: invitee.display_name,
-            user_name: invitee.user_name.map(UserName::into),
-            groups: invitee.groups,
-            until: expires_at.rfc3339(),
-            expired: expires_at <= now,
-        }
+    /// Returns `None` unless the user is an account with an invitation that was not revoked.
+    pub(super) fn of(user: &User, now: Timestamp) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        let invitation = account.invitation.filter(|invitation| !invitation.is_revoked)?;
+        Some(Self {
+            address: (&address_of(user).ok()??).into(),
+            display_name: account.display_name.clone(),
+            user_name: account.user_name.to_string(),
+            groups: account.groups.clone(),
+            until: invitation.expires_at.rfc3339(),
+            expired: invitation.expires_at <= now,
+        })
     }
 }
 
@@ -351,11 +396,11 @@ pub struct HardwareTokenView {
 }
 
 impl HardwareTokenView {
-    pub(super) fn new(record: InventoryRecord, found: Option<FoundAccount>) -> Self {
-        let user = found.map(|found| found.user).unwrap_or_default();
-        let mut assigned = user.account.iter().flat_map(|account| &account.hardware_tokens);
-        let confirmed = assigned.any(|token| token.serial == record.serial && user.any_factor(token.factor).is_some());
-        let user = user.account.map(|account| account.user_name.into());
+    pub(super) fn new(record: InventoryRecord, user: Option<&User>) -> Self {
+        let account = user.and_then(|user| user.account.as_ref());
+        let assigned = account.and_then(|it| it.hardware_tokens.iter().find(|token| token.serial == record.serial));
+        let confirmed = user.zip(assigned).is_some_and(|(user, token)| user.any_factor(token.factor).is_some());
+        let user = assigned.and(account).map(|account| account.user_name.to_string());
         Self { kind: record.state.kind().to_string(), serial: record.serial, user, confirmed }
     }
 }

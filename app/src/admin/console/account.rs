@@ -14,8 +14,8 @@ use super::components::{
 use super::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{
-    AccountOperation, AccountView, AdminRefusal, AdminService, AdminTokenView, Diagnosis, FactorView, OperationKind,
-    Reason, Result, UseCaseError,
+    AccountOperation, AccountState, AccountView, AdminRefusal, AdminService, AdminTokenView, Diagnosis, FactorView,
+    OperationKind, Reason, Result, UseCaseError,
 };
 use crate::audit::AuditRecord;
 use crate::gate::AccessVerdict;
@@ -179,9 +179,11 @@ pub fn view(frame: &Frame, Person { account, diagnosis, checked, events }: Perso
 }
 
 fn summary(account: &AccountView, frame: &Frame) -> AnyView {
+    let is_invited = account.state == AccountState::Invited;
     let status = match &account.disabled_at {
         Some(at) => (view! { <span class="status bad">{t!("admin-status-disabled")}</span> }, " ", day(at)).into_any(),
-        None => view! { <span class="status good">{t!("admin-status-enabled")}</span> }.into_any(),
+        None if is_invited => view! { <span class="status">{t!("admin-status-invited")}</span> }.into_any(),
+        None => view! { <span class="status good">{t!("admin-status-active")}</span> }.into_any(),
     };
     let facts = [
         (t!("admin-address"), with_addresses(&account.address.address)),
@@ -191,7 +193,7 @@ fn summary(account: &AccountView, frame: &Frame) -> AnyView {
         (t!("admin-status"), status),
         (t!("admin-role"), names(account.role.map(i18n::role))),
         (t!("account-created"), day(&account.created_at)),
-        (t!("admin-last-used"), time(&account.last_used_at, frame.now)),
+        (t!("admin-last-used"), (!is_invited).then(|| time(&account.last_used_at, frame.now)).into_any()),
     ];
     let facts = facts.map(|(name, value)| view! { <Fact name>{value}</Fact> });
     card(view! { <Facts>{facts}</Facts> })
@@ -331,9 +333,11 @@ fn describe_reason(reason: &Reason) -> String {
     let at = |until: &str| until.parse().map(i18n::time::full).unwrap_or_default();
     match reason {
         Reason::Disabled => t!("admin-reason-disabled"),
-        Reason::NoAccount | Reason::SignUpClosed | Reason::Invited { .. } | Reason::AddressReserved => {
+        Reason::NoAccount | Reason::SignUpClosed | Reason::AddressReserved => {
             t!("admin-refusal-no-account")
         }
+        Reason::Invited { until } => t!("admin-reason-invited", time = at(until)),
+        Reason::InvitationExpired => t!("admin-reason-invitation-expired"),
         Reason::FactorWaits { factor, until } => t!("admin-reason-waits", factor = factor, time = at(until)),
         Reason::FactorBlocked { factor } => t!("admin-reason-locked", factor = factor),
         Reason::RecoveryLinkNeeded => t!("admin-reason-recovery-link"),

@@ -8,12 +8,11 @@ use super::components::{
 };
 use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
-use crate::admin::{AccountQuery, AccountSummary, AdminService, Result};
+use crate::admin::{AccountPage, AccountQuery, AccountState, AdminService, Result};
 use crate::i18n;
-use crate::partitions::Paged;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
-use crate::users::AccountStatus;
+use crate::users::{AccountOrder, AccountStatus};
 
 const PAGE: Page = Page::AdminAccounts;
 
@@ -25,7 +24,8 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
-    let filter = AccountQuery { search: query("search"), group: query("group"), status: query("status") };
+    let filter =
+        AccountQuery { search: query("search"), group: query("group"), status: query("status"), sort: query("sort") };
     let accounts = frame.or_show(admin.accounts(&filter, query("cursor")).await)?.unwrap_or_default();
     Ok(Reply::page(t!("admin-accounts"), SCRIPTS, view(&frame, &filter, accounts, &catalog())))
 }
@@ -40,32 +40,47 @@ async fn summarize_release(form: Release) -> UiResult<ActionSummary> {
     Ok(action_summary(t!("admin-release")).detail(t!("admin-address"), form.address.text()))
 }
 
-pub fn view(frame: &Frame, filter: &AccountQuery, accounts: Paged<AccountSummary>, catalog: &FactorCatalog) -> AnyView {
-    let parameters = [("search", &filter.search), ("group", &filter.group), ("status", &filter.status)];
+pub fn view(frame: &Frame, filter: &AccountQuery, accounts: AccountPage, catalog: &FactorCatalog) -> AnyView {
+    let parameters =
+        [("search", &filter.search), ("group", &filter.group), ("status", &filter.status), ("sort", &filter.sort)];
     let parameters = parameters.map(|(name, value)| (name, value.as_deref()));
-    let [search, group, status] = parameters.map(|(_, value)| value.unwrap_or_default());
+    let [search, group, status, sort] = parameters.map(|(_, value)| value.unwrap_or_default());
     let statuses = vec![
         ("", t!("admin-any")),
+        (AccountStatus::Invited.name(), t!("admin-status-invited")),
+        (AccountStatus::Active.name(), t!("admin-status-active")),
         (AccountStatus::NotEnrolled.name(), t!("admin-status-not-enrolled")),
         (AccountStatus::Disabled.name(), t!("admin-status-disabled")),
         (AccountStatus::HasRole.name(), t!("admin-status-has-role")),
+    ];
+    let orders = vec![
+        ("", t!("admin-sort-newest")),
+        (AccountOrder::Name.name(), t!("admin-name")),
+        (AccountOrder::Address.name(), t!("admin-address")),
+        (AccountOrder::LastSignIn.name(), t!("admin-sort-last-sign-in")),
     ];
     let fields = [
         text_field("search", "search", t!("admin-search-label"), search, None),
         text_field("group", "group", t!("admin-group"), group, None),
         select("status", "status", t!("admin-status"), statuses, status),
+        select("sort", "sort", t!("admin-sort"), orders, sort),
     ];
     let rows = accounts.items.into_iter().map(|account| {
         let mut kinds: Vec<_> = catalog.iter().map(postern_core::factor::Factor::kind).collect();
         kinds.retain(|kind| account.factors.iter().any(|name| name == kind.as_str()));
-        let status = account.disabled_at.map(|_| t!("admin-status-disabled"));
+        let status = match account.state {
+            AccountState::Invited => Some(t!("admin-status-invited")),
+            AccountState::Active => None,
+            AccountState::Disabled => Some(t!("admin-status-disabled")),
+        };
+        let last_used = (account.state != AccountState::Invited).then(|| time(&account.last_used_at, frame.now));
         let name = link(account_url(&account.id), account.display_name.unwrap_or(account.user_name));
         [
             two_lines(name, Some(account.address.address)),
             names(kinds.iter().map(|kind| catalog.label(kind).name)),
             names(account.groups),
             names(status.into_iter().chain(account.role.map(i18n::role))),
-            time(&account.last_used_at, frame.now),
+            last_used.into_any(),
         ]
     });
     let headings =
@@ -79,6 +94,7 @@ pub fn view(frame: &Frame, filter: &AccountQuery, accounts: Paged<AccountSummary
     });
     let content = (
         filter_form(PAGE, fields, t!("admin-search")),
+        (accounts.total > 0).then(|| view! { <p class="quiet">{t!("admin-total", count = accounts.total)}</p> }),
         table(headings, rows, t!("admin-no-accounts")),
         next_page(PAGE, &parameters, accounts.next.as_deref()),
         release,

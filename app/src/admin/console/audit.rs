@@ -10,10 +10,10 @@ use super::{Frame, authorize, authorize_session, done, load};
 use crate::admin::api::{ExportQuery, export_response};
 use crate::admin::{AdminRefusal, AdminService, AuditQuery, Authorizer, Result, UseCaseError};
 use crate::audit::{Action, AuditRecord};
-use crate::partitions::Paged;
 use crate::session::{ActiveSession, NoSession, StartSession};
 use crate::ui::prelude::*;
 use crate::ui::{Site, error_reply};
+use postern_core::engine::Paged;
 
 const PAGE: Page = Page::AdminAudit;
 const EXPORT: &str = "/admin/audit/export";

@@ -41,12 +41,9 @@ fn outcome(flash: &FlashMessage) -> Option<AnyView> {
     let (note, details) = if let Some(refusal) = flash.refusal_as::<AdminRefusal>() {
         (NoteView::refused(Message::new(t!("admin-refused"), refusal.message())), refusal.details())
     } else if flash.outcome() == Some(Outcome::SteppedUp) {
-        // A form with a file or a secret is not kept during a step-up.
-        if flash.form.as_ref().is_some_and(|path| path.starts_with("/forms/")) {
-            (NoteView::wait(message!("admin-submit-again")), Vec::new())
-        } else {
-            (NoteView::done(message!("step-up-confirmed")), Vec::new())
-        }
+        (NoteView::done(message!("step-up-confirmed")), Vec::new())
+    } else if flash.outcome() == Some(Outcome::SubmitAgain) {
+        (NoteView::wait(message!("admin-submit-again")), Vec::new())
     } else {
         let text: String = flash.get()?;
         let mut lines = text.lines().map(str::to_owned);

@@ -10,8 +10,8 @@ use super::{Frame, MAX_LISTED, action_summary, authorize, describe_account, done
 use crate::admin::{AdminRefusal, AdminService, HardwareTokenView, Result};
 use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use crate::import::FileProblem;
-use crate::partitions::Paged;
 use crate::ui::prelude::*;
+use postern_core::engine::Paged;
 
 const PAGE: Page = Page::AdminHardwareTokens;
 
@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
         [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
     Routes::new()
         .page(PAGE, || load(PAGE, load_page))
-        .form::<Import>(PAGE, &[])
+        .upload_form::<Import>(PAGE, &[])
         .form::<Add>(PAGE, &echoed)
         .form::<Assign>(PAGE, &[field!(Assign.serial), field!(Assign.account)])
         .with_summary(summarize_assign)
@@ -101,7 +101,7 @@ pub fn view(frame: &Frame, tokens: Paged<HardwareTokenView>) -> AnyView {
             unassign.into_any(),
         ]
     });
-    let headings = [t!("admin-serial"), t!("admin-token-type"), t!("admin-token-holder"), t!("admin-actions")];
+    let headings = [t!("admin-serial"), t!("admin-token-type"), t!("admin-token-assigned-to"), t!("admin-actions")];
     let inventory =
         (table(headings, rows, t!("admin-no-hardware-tokens")), next_page(PAGE, &[], tokens.next.as_deref()));
     let assign = may_assign.then(|| {

@@ -10,8 +10,8 @@ use crate::admin::invitees::{InviteeFields, parse_groups};
 use crate::admin::operation::parse;
 use crate::admin::{AdminService, Invitation, Result};
 use crate::i18n;
-use crate::partitions::Paged;
 use crate::ui::prelude::*;
+use postern_core::engine::Paged;
 
 const PAGE: Page = Page::AdminInvitations;
 
@@ -21,7 +21,7 @@ pub fn routes() -> Routes {
         .page(PAGE, || load(PAGE, load_page))
         .form::<Invite>(PAGE, &echoed)
         .with_summary(summarize_invite)
-        .form::<Import>(PAGE, &[field!(Import.groups)])
+        .upload_form::<Import>(PAGE, &[field!(Import.groups)])
         .form::<Resend>(PAGE, &[field!(Resend.address)])
         .with_summary(async |form: Resend| Ok(summary(t!("admin-send-invitation"), &form.address)))
         .form::<Revoke>(PAGE, &[field!(Revoke.address)])

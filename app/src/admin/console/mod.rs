@@ -16,9 +16,9 @@ use http::StatusCode;
 use postern_core::model::{Permission, Refusal, SessionContext, Timestamp};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
-use super::access::{Authorizer, has_confirmed_key};
+use super::access::Authorizer;
 use super::error::{AdminRefusal, Result, UseCaseError};
-use super::service::AdminService;
+use super::service::{AdminService, has_confirmed_key};
 use super::views::AccountView;
 use crate::i18n::Message;
 use crate::ui::prelude::*;

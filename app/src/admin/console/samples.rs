@@ -10,17 +10,18 @@ use super::{
 };
 use crate::admin::audit::Statistics;
 use crate::admin::{
-    AccountQuery, AccountSummary, AccountView, AdminRefusal, AdminTokenView, ApplicationCredentials, ApplicationView,
-    AuditQuery, Diagnosis, FactorView, HardwareTokenView, Invitation, Reason, SessionView,
+    AccountPage, AccountQuery, AccountState, AccountSummary, AccountView, AdminRefusal, AdminTokenView,
+    ApplicationCredentials, ApplicationView, AuditQuery, Diagnosis, FactorView, HardwareTokenView, Invitation, Reason,
+    SessionView,
 };
 use crate::audit::{AuditRecord, DailyCounts};
 use crate::gate::{AccessVerdict, ApplicationVerdict};
 use crate::import::{FileProblem, invalid};
 use crate::oidc::{ApplicationFields, RefusedRequest, Source};
-use crate::partitions::Paged;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use crate::users::Coverage;
+use postern_core::engine::Paged;
 
 pub fn samples(samples: &mut Samples) {
     let frame = |page, role: Role| Frame {
@@ -38,7 +39,10 @@ pub fn samples(samples: &mut Samples) {
     add("overview", Page::Admin, &|frame| overview::view(&frame, &statistics, true, false));
     let query = AccountQuery::default();
     let catalog = crate::factors::built_in(1);
-    add("accounts", Page::AdminAccounts, &|frame| accounts::view(&frame, &query, first_page(summary()), &catalog));
+    add("accounts", Page::AdminAccounts, &|frame| {
+        let Paged { items, next } = first_page(summary());
+        accounts::view(&frame, &query, AccountPage { items, next, total: 52 }, &catalog)
+    });
     add("account", Page::AdminAccount, &|frame| account::view(&frame, person()));
     add("account-read-only", Page::AdminAccount, &|frame| {
         account::view(&Frame { permissions: vec![Permission::ReadAccounts], ..frame }, person())
@@ -46,7 +50,7 @@ pub fn samples(samples: &mut Samples) {
     add("invitations", Page::AdminInvitations, &|frame| {
         let flash = AdminRefusal::from(vec![FileProblem::new("7", invalid("address"))]).into();
         let display_name = None;
-        let user_name = None;
+        let user_name = "ada".to_owned();
         let groups = Vec::new();
         let until = at().rfc3339();
         let invitation = Invitation { address: address(), display_name, user_name, groups, until, expired: true };
@@ -116,6 +120,7 @@ fn summary() -> AccountSummary {
     AccountSummary {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
         user_name: "ada".into(),
+        state: AccountState::Active,
         display_name: Some("Ada Lovelace".into()),
         address: address(),
         created_at: at().rfc3339(),
@@ -161,6 +166,7 @@ fn person() -> Person {
     let account = AccountView {
         id,
         user_name,
+        state: AccountState::Active,
         display_name,
         address: address(),
         former_addresses: vec!["byron@example.org".into()],

@@ -60,7 +60,7 @@ async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
     services.maintenance.mark_moved().await?;
-    let user = process::current_user_name();
+    let user = process::current_operator();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
     Ok(contents.values)
 }

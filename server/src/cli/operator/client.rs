@@ -14,7 +14,7 @@ use tokio::sync::mpsc;
 use tokio::time::timeout;
 
 use super::execute::execute;
-use super::protocol::{Failure, Output, Reply, Request};
+use super::protocol::{Caller, Failure, Output, Reply, Request};
 use super::socket::{check_dir_permissions, socket_path};
 use super::text::json_line;
 use crate::config::Config;
@@ -39,7 +39,7 @@ pub(super) async fn send(
         }
     }
     let services = app::open_for_command(config).await?;
-    let user = process::current_user_name();
+    let user = process::current_operator();
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
     tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1
@@ -79,6 +79,9 @@ impl Connection {
     }
 
     pub async fn send(mut self, request: &Request, on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
+        if let Some(sudo_user) = process::sudo_user() {
+            self.0.write_all(json_line(&Caller { sudo_user }).as_bytes()).await?;
+        }
         // Zeroise the buffer afterwards, because import requests contain secrets.
         self.0.write_all(Secret::new(json_line(request)).expose().as_bytes()).await?;
         let replies = stream::unfold(BufReader::new(self.0).lines(), |mut lines| async move {

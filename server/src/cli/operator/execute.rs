@@ -6,15 +6,16 @@ use std::pin::pin;
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::Services;
-use postern_app::admin::{self, AccountQuery, AdminRefusal, AdminService, AuditQuery, ExportFormat};
+use postern_app::admin::{
+    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, AuditQuery, ExportFormat,
+};
 use postern_app::api::ToProblem as _;
 use postern_app::audit::Action;
 use postern_app::clients::{ApiCredentials, ClientRefusal};
-use postern_app::partitions::Paged;
-use postern_app::users::Invitee;
-use postern_core::engine::{InternalError, UseCaseError};
+use postern_app::users::{AccountOrder, Invitee};
+use postern_core::engine::{InternalError, Paged, UseCaseError};
 use postern_core::metrics::best_effort;
-use postern_core::model::Secret;
+use postern_core::model::{Refusal, Secret};
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
@@ -24,9 +25,9 @@ use super::protocol::{
 };
 use super::text;
 use crate::backup::Export;
-use crate::indexing;
+use crate::upkeep;
 
-/// Executes and logs a request. `user` is the caller's Unix user name.
+/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`.
 pub(super) async fn execute(services: &Services, request: Request, user: &str, replies: Sender<Reply>) {
     let command = request.name();
     let (result, problem, reply) = match dispatch(services, &services.admin.for_command(user), request, &replies).await
@@ -39,7 +40,7 @@ pub(super) async fn execute(services: &Services, request: Request, user: &str, r
         }
     };
     tracing::info!(target: "postern::operator", command, user, result, problem, "command");
-    indexing::flush(&services.users).await;
+    upkeep::finish(&services.upkeep).await;
     // The caller may have disconnected.
     let _ = replies.send(reply).await;
 }
@@ -51,14 +52,10 @@ async fn dispatch(
     request: Request,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
-    let Services { clients, maintenance, users, .. } = services;
+    let Services { clients, maintenance, .. } = services;
     // These requests handle secrets in bulk. The others record their own events.
     if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
-        users.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
-    }
-    // Another process may have changed something a moment ago, or have crashed before it indexed the change.
-    if request.reads_indexes() {
-        best_effort("indexing", users.indexer.recover().await);
+        services.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
     }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
@@ -77,12 +74,18 @@ async fn dispatch(
         Request::Clients(ClientsCommand::Disable(client)) => {
             done(clients.disable_for_operator(&client.key.to_string(), admin.actor()).await?)
         }
+        Request::Clients(ClientsCommand::Resume(client)) => {
+            done(clients.resume_for_operator(&client.key.to_string(), admin.actor()).await?)
+        }
         Request::Clients(ClientsCommand::Delete(client)) => {
             done(clients.delete_for_operator(&client.target.key.to_string(), admin.actor()).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
-            Output { json: json!(clients.import(pair, client.as_ref(), users, dry_run).await?), ..Output::done() }
+            Output {
+                json: json!(clients.import(pair, client.as_ref(), users, dry_run, admin.actor()).await?),
+                ..Output::done()
+            }
         }
         Request::Export { key, secret } => {
             let mut export =
@@ -102,9 +105,10 @@ async fn dispatch(
             }
             Output::done()
         }
+        Request::AuditUsage => Output { json: json!(services.audit.usage().await?), ..Output::done() },
         Request::Backup => {
             // A store that has stopped accepting writes needs a backup most.
-            best_effort("audit event", users.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
+            best_effort("audit event", services.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
             let mut export = Export::begin(services, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
@@ -124,9 +128,10 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
     use AccountsCommand as Command;
     let done = |()| Output::done();
     Ok(match command {
-        Command::List { search, group, status } => {
-            let query = AccountQuery { search, group, status };
-            let mut pages = pin!(pages(|cursor| admin.accounts(&query, cursor)));
+        Command::List { search, group, status, sort } => {
+            let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
+            let query = AccountQuery { search, group, status, sort };
+            let mut pages = pin!(pages(|cursor| account_page(admin, &query, cursor)));
             while let Some(page) = pages.try_next().await?
                 && replies.send(Reply::Accounts(page)).await.is_ok()
             {}
@@ -158,7 +163,7 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
         Command::Group(GroupCommand::List) => {
             let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
             let query = AccountQuery::default();
-            let mut pages = pin!(pages(|cursor| admin.accounts(&query, cursor)));
+            let mut pages = pin!(pages(|cursor| account_page(admin, &query, cursor)));
             while let Some(page) = pages.try_next().await? {
                 for account in page {
                     for group in account.groups {
@@ -256,6 +261,15 @@ async fn gate(admin: &AdminService, GateCommand::Check { account, url }: GateCom
     Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
 }
 
+async fn account_page(
+    admin: &AdminService,
+    query: &AccountQuery,
+    cursor: Option<String>,
+) -> admin::Result<Paged<AccountSummary>> {
+    let AccountPage { items, next, .. } = admin.accounts(query, cursor).await?;
+    Ok(Paged { items, next })
+}
+
 /// Streams the pages of a list.
 fn pages<T, F: Future<Output = admin::Result<Paged<T>>>>(
     load: impl Fn(Option<String>) -> F + Copy,
@@ -313,9 +327,13 @@ impl From<UseCaseError<ClientRefusal>> for CommandError {
             ClientRefusal::RotationUnfinished => {
                 "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
             }
-            ClientRefusal::InvalidCredentials | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => {
-                refusal.to_string()
+            ClientRefusal::Shared(Refusal::AccountDisabled) => {
+                "the owner's account is disabled: enable or delete it first".to_owned()
             }
+            ClientRefusal::InvalidCredentials
+            | ClientRefusal::KeyDisabled
+            | ClientRefusal::RotatedElsewhere
+            | ClientRefusal::TooManyApiKeys => refusal.to_string(),
             other => format!("refused: {}", other.code()),
         };
         Self::Refused { code: refusal.code(), message }

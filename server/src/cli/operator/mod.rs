@@ -19,7 +19,7 @@ use std::io::{self, BufRead, IsTerminal as _, Write as _};
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
-use postern_app::admin::AccountSummary;
+use postern_app::audit::Usage;
 use postern_app::oidc::ApplicationFields;
 use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
@@ -85,6 +85,11 @@ pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationField
     Ok(serde_json::from_value(output.json)?)
 }
 
+/// Returns the size of the audit log.
+pub(super) async fn audit_usage(config: &Config) -> Result<Usage> {
+    Ok(serde_json::from_value(client::send(config, Request::AuditUsage, |_| Ok(())).await?.json)?)
+}
+
 /// Runs a request and prints its result.
 ///
 /// # Errors
@@ -110,7 +115,7 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
     let result = client::send(config, request, on_reply).await;
     drop(spinner);
     match result {
-        Ok(_) if is_list => account_list(accounts).print(as_json),
+        Ok(_) if is_list => Output::new(accounts.as_slice(), text::accounts).print(as_json),
         Ok(_) if is_export => {}
         Err(error) if as_json && error.is::<Failure>() => {
             println!("{}", json!({ "error": error.to_string() }));
@@ -123,11 +128,6 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
         }
     }
     Ok(())
-}
-
-fn account_list(mut accounts: Vec<AccountSummary>) -> Output {
-    accounts.sort_by(|a, b| a.address.address.cmp(&b.address.address));
-    Output::new(accounts.as_slice(), text::accounts)
 }
 
 /// Confirms an irreversible command by prompting for its target, unless `--yes` was given.
@@ -179,7 +179,11 @@ mod tests {
     #[test]
     fn commands_are_parsed_and_round_trip_as_json() {
         for (name, args, expected) in [
-            ("accounts list", "--group staff", json!({ "search": null, "group": "staff", "status": null })),
+            (
+                "accounts list",
+                "--group staff",
+                json!({ "search": null, "group": "staff", "status": null, "sort": null }),
+            ),
             ("accounts show", ADA, json!(ADA)),
             ("accounts why", ADA, json!({ "account": ADA, "from": null })),
             ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
@@ -199,6 +203,7 @@ mod tests {
             ("clients create", ADA, json!({ "owner": ADA })),
             ("clients list", "", json!(null)),
             ("clients disable", &KEY.to_uppercase(), json!(KEY)),
+            ("clients resume", KEY, json!(KEY)),
             ("clients delete", KEY, json!(KEY)),
         ] {
             let line = text::json_line(&parse(&format!("{name} {args}")).expect(name).0);
@@ -250,28 +255,6 @@ mod tests {
         ] {
             assert!(serde_json::from_value::<Request>(json!({ "command": command, "args": args })).is_err(), "{args}");
         }
-    }
-
-    #[test]
-    fn account_list_is_sorted_and_includes_punycode() {
-        let line = |address: &str| AccountSummary {
-            id: String::new(),
-            user_name: String::new(),
-            display_name: None,
-            disabled_at: None,
-            role: None,
-            address: (&address.parse::<EmailAddress>().expect("an address")).into(),
-            created_at: String::new(),
-            last_used_at: String::new(),
-            factors: Vec::new(),
-            sessions: 0,
-            app_passwords: 0,
-            groups: Vec::new(),
-        };
-        let [ada, bob, zoe] = ["Ada@ex\u{430}mple.org", "bob@a.example", "zoe@a.example"];
-        let list = account_list([zoe, bob, ada].map(line).to_vec()).json;
-        assert_eq!(list, json!([ada, bob, zoe].map(line)));
-        assert_eq!((&list[0]["address"], &list[0]["ascii_address"]), (&json!(ada), &json!("Ada@xn--exmple-4nf.org")));
     }
 
     #[test]

@@ -41,6 +41,8 @@ pub enum Request {
     CheckConfig {
         canary: Option<Vec<u8>>,
     },
+    /// Returns the size of the audit log.
+    AuditUsage,
     /// Streams a backup in base64 chunks.
     Backup,
     /// `drop_old` retires the older master keys without a grace period.
@@ -55,15 +57,18 @@ pub enum AccountsCommand {
     /// Lists accounts
     #[command(after_help = examples(&["accounts list --status not-enrolled"]))]
     List {
-        /// An id, a current or former address, or the start of a name
+        /// An id, or a part of a name, a user name, or a current or former address
         #[arg(long, value_name = "TEXT")]
         search: Option<String>,
         /// Only the members of this group
         #[arg(long)]
         group: Option<String>,
-        /// Only not-enrolled, disabled or has-role accounts
+        /// Only invited, active, not-enrolled, disabled or has-role accounts
         #[arg(long)]
         status: Option<String>,
+        /// Sorts by address (the default), name, newest or last-sign-in
+        #[arg(long, value_name = "ORDER")]
+        sort: Option<String>,
     },
     /// Shows factors, sessions and activity
     #[command(after_help = examples(&["accounts show ada@example.org"]))]
@@ -407,6 +412,9 @@ pub enum ClientsCommand {
     /// Disables an API key, but keeps its users
     #[command(after_help = examples(&["clients disable $KEY"]))]
     Disable(Client),
+    /// Resumes an API key that was suspended by a report, or by the deletion of its owner's account
+    #[command(after_help = examples(&["clients resume $KEY"]))]
+    Resume(Client),
     /// Permanently deletes an API key and all its users
     #[command(after_help = examples(&["clients delete $KEY"]))]
     Delete(Confirmed<Client>),
@@ -452,11 +460,6 @@ impl Request {
         levels.map_while(|level| level["command"].as_str()).collect::<Vec<_>>().join(" ")
     }
 
-    pub(super) const fn reads_indexes(&self) -> bool {
-        use AccountsCommand::{Group, List};
-        matches!(self, Self::Audit(_) | Self::Accounts(List { .. } | Group(GroupCommand::List)))
-    }
-
     pub(super) const fn sends_email(&self) -> bool {
         use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetName, Show, Why};
         match self {
@@ -478,11 +481,18 @@ impl Request {
     }
 }
 
+/// The line that precedes the request of a command that was run with `sudo`.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Caller {
+    pub sudo_user: String,
+}
+
 /// One of the replies to a request. The last one is `Done` or `Failed`.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Reply {
-    /// A page of the account list. The command sorts and formats it, so that the portal needs little memory.
+    /// A page of the account list. The command formats it, so that the portal needs little memory.
     Accounts(Vec<AccountSummary>),
     Chunk(String),
     /// The number of records processed so far. Also keeps the connection alive.

@@ -18,7 +18,7 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::execute::execute;
-use super::protocol::{Failure, Reply};
+use super::protocol::{Caller, Failure, Reply};
 use super::text::json_line;
 use crate::config::Config;
 use crate::{process, store};
@@ -135,13 +135,24 @@ fn bind_and_move(temporary: &Path, path: &Path) -> io::Result<UnixListener> {
     Ok(listener)
 }
 
+/// Returns `None` if the client has disconnected or sent nothing in time.
+async fn read_line(stream: &mut BufReader<UnixStream>) -> Option<Secret<String>> {
+    let mut line = String::new();
+    let read = timeout(IO_TIMEOUT, stream.take(MAX_REQUEST_BYTES).read_line(&mut line)).await;
+    let line = Secret::new(line);
+    matches!(read, Ok(Ok(1..))).then_some(line)
+}
+
 async fn handle_connection(stream: UnixStream, services: Arc<Services>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
-    let mut line = String::new();
-    let read = timeout(IO_TIMEOUT, (&mut stream).take(MAX_REQUEST_BYTES).read_line(&mut line)).await;
-    // The client has disconnected or sent no request in time.
-    let (Ok(Ok(1..)), line) = (read, Secret::new(line)) else { return };
+    let Some(mut line) = read_line(&mut stream).await else { return };
+    let caller = serde_json::from_str::<Caller>(line.expose()).ok();
+    if caller.is_some() {
+        let Some(request) = read_line(&mut stream).await else { return };
+        line = request;
+    }
+    let user = process::operator_name(user, caller.as_ref().map(|caller| caller.sudo_user.as_str()));
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {
         match serde_json::from_str(line.expose()) {

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountSummary, AccountView, AdminTokenView, ApplicationCredentials, ApplicationView, Diagnosis, FactorView,
-    HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
+    AccountState, AccountSummary, AccountView, AdminTokenView, ApplicationCredentials, ApplicationView, Diagnosis,
+    FactorView, HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
@@ -39,7 +39,7 @@ pub fn tokens(tokens: &[HardwareTokenView]) -> String {
         let confirmed = if token.confirmed { "yes" } else { "no" };
         [&token.serial, &token.kind, token.user.as_deref().unwrap_or("none"), confirmed].map(str::to_owned)
     };
-    table(["SERIAL", "KIND", "HOLDER", "CONFIRMED"], tokens.iter().map(row))
+    table(["SERIAL", "KIND", "ACCOUNT", "CONFIRMED"], tokens.iter().map(row))
 }
 
 pub fn applications(applications: &[ApplicationView]) -> String {
@@ -60,10 +60,12 @@ pub fn application_credentials(
     format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n")
 }
 
-pub fn verification(Verification { events, problems, heads }: &Verification) -> String {
-    let heads = heads.iter().map(|head| [head.partition.clone(), head.sequence.to_string(), head.hash.clone()]);
+pub fn verification(Verification { events, pending, problems, heads }: &Verification) -> String {
+    let heads = heads.iter().map(|head| [head.chain.clone(), head.sequence.to_string(), head.hash.clone()]);
     let verdict = if problems.is_empty() { "the audit log is intact" } else { "the audit log was modified" };
-    format!("{}{}Checked {events} events: {verdict}.\n", table(["CHAIN", "ENTRY", "HASH"], heads), lines(problems))
+    let caveat = (*pending > 0).then(|| format!("Not in a chain until a portal has logged them: {pending} events."));
+    let notes = lines(problems.iter().chain(&caveat));
+    format!("{}{notes}Checked {events} events: {verdict}.\n", table(["CHAIN", "ENTRY", "HASH"], heads))
 }
 
 /// Formats lines that may contain text from users.
@@ -128,16 +130,25 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
         [
             address(&account.address),
             account.created_at.clone(),
-            account.last_used_at.clone(),
+            last_used(account.state, &account.last_used_at),
             list(&account.factors),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
             account.user_name.clone(),
-            if account.disabled_at.is_some() { "disabled" } else { account.role.map_or("-", Role::name) }.to_owned(),
+            match account.state {
+                AccountState::Invited => "invited",
+                AccountState::Active => account.role.map_or("-", Role::name),
+                AccountState::Disabled => "disabled",
+            }
+            .to_owned(),
         ]
     };
     let heading = ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS", "USER NAME", "STATUS"];
     table(heading, accounts.iter().map(row))
+}
+
+fn last_used(state: AccountState, time: &str) -> String {
+    if state == AccountState::Invited { "never" } else { time }.to_owned()
 }
 
 pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
@@ -181,7 +192,7 @@ pub fn account(account: &AccountView) -> String {
         ("name", account.display_name.clone()),
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
         ("created", Some(account.created_at.clone())),
-        ("last used", Some(account.last_used_at.clone())),
+        ("last used", Some(last_used(account.state, &account.last_used_at))),
         ("disabled", account.disabled_at.clone()),
         ("role", account.role.map(|role| role.name().to_owned())),
         ("groups", Some(list(&account.groups))),
@@ -273,8 +284,11 @@ fn reason_text(reason: &Reason) -> String {
             "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
         }
         Reason::Invited { until } => {
-            format!("no account has this address yet. It is invited until {until}; signing in creates the account.")
+            format!("the account has not signed in yet. Its invitation is valid until {until}.")
         }
+        Reason::InvitationExpired => {
+ "the invitation has expired or was revoked. Run `postern accounts invite`.".to_owned()
+}
         Reason::FactorWaits { factor, until } => {
             format!(
                 "{factor}: too many failed attempts; the next attempt is allowed at {until}. Unblocking ends the wait."
@@ -330,6 +344,7 @@ mod tests {
     fn summary(address: &str, factors: &[&str]) -> AccountSummary {
         AccountSummary {
             id: String::new(),
+            state: if factors.is_empty() { AccountState::Disabled } else { AccountState::Active },
             user_name: address[..3].to_owned(),
             display_name: None,
             disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
@@ -397,6 +412,7 @@ mod tests {
         };
         let account = AccountView {
             id: String::new(),
+            state: AccountState::Active,
             user_name: "ada".to_owned(),
             display_name: Some("\u{1b}[2JAda".to_owned()),
             former_addresses: Vec::new(),
