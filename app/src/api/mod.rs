@@ -11,6 +11,7 @@ pub mod problem_kind;
 pub mod refusals;
 mod router;
 pub mod schemas;
+mod session;
 pub mod tag;
 
 pub use description::Description;

@@ -309,6 +309,9 @@ impl ToProblem for Refusal {
             Self::TooManyRenewals { until } => {
                 wait(kind::TOO_MANY_REQUESTS, until, "Recovery codes were replaced too often.")
             }
+            Self::TooManyChanges { until } => {
+                wait(kind::TOO_MANY_REQUESTS, until, "This session has repeated the action too often.")
+            }
             Self::TooManySessions { until } => {
                 wait(kind::TOO_MANY_SESSIONS, until, "Too many sessions were started from this network.")
             }
@@ -332,6 +335,7 @@ impl ToProblem for Refusal {
             Self::AccountDisabled => kind::ACCOUNT_DISABLED.into(),
             Self::AccountRequired => kind::ACCOUNT_REQUIRED.into(),
             Self::SignUpClosed
+            | Self::InvitationExpired
             | Self::OperatorOnly
             | Self::NoSignIn
             | Self::LinkExpired

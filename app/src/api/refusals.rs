@@ -64,10 +64,10 @@ refusals! {
     BoundedInput: BAD_SETTING;
     FactorCreation: ACCOUNT_REQUIRED, STEP_UP, SUSPENDED;
     PasskeySignIn: SUSPENDED, ACCOUNT_DISABLED;
-    FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED;
+    FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED, TOO_MANY_REQUESTS;
     FactorRename: FIXED_NAME;
     EnrolledFactor: NOT_ENROLLED;
-    FactorAttempt: THROTTLED, BLOCKED;
+    FactorAttempt: THROTTLED, BLOCKED, TOO_MANY_REQUESTS;
     /// Verification routes for API clients, which throttle but never lock out.
     ClientAttempt: THROTTLED;
     UniqueFactor: ALREADY_ENROLLED;

@@ -33,13 +33,14 @@ pub enum ClientRefusal {
          third key as the old one until no records are left"
     )]
     RotationUnfinished,
-    /// Another rotation to the old API key is starting at the same time.
-    #[error("another request is rotating to the old API key at the same time, so this rotation was not started")]
-    ConcurrentRotation,
+    /// Disabling is permanent, unlike a suspension.
+    #[error("this API key is disabled, so it cannot be resumed")]
+    KeyDisabled,
     /// The email address belongs to an account, so managing its API keys requires signing in.
     #[error("verify the email address first, or sign in to its account")]
     AddressHasAccount,
-    /// The email address has not been verified in this session within the last 10 minutes.
+    /// The email address has not been verified in this session within the last 10 minutes, or the account has not
+    /// proved it yet.
     #[error("verify the email address first, or sign in to its account")]
     AddressNotProved,
     /// Too many failed requests from this network, for this API key or in total.
@@ -79,12 +80,12 @@ impl ToProblem for ClientRefusal {
     fn to_problem(&self) -> Problem {
         match self {
             Self::Shared(refusal) => refusal.to_problem(),
-            Self::InvalidCredentials => Problem::from_error(problem_kind::NO_CLIENT, self),
+            Self::InvalidCredentials | Self::KeyDisabled => Problem::from_error(problem_kind::NO_CLIENT, self),
             Self::UnknownApiKey => Problem::from_error(problem_kind::NO_API_KEY, self),
             Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problem_kind::ALREADY_ACTIVATED, self),
             Self::GatewayRequired => Problem::from_error(problem_kind::GATEWAY, self),
             Self::TooManyApiKeys => Problem::from_error(problem_kind::TOO_MANY_API_KEYS, self),
-            Self::RotatedElsewhere | Self::RotationUnfinished | Self::ConcurrentRotation => {
+            Self::RotatedElsewhere | Self::RotationUnfinished => {
                 Problem::from_error(problem_kind::ROTATED_ELSEWHERE, self)
             }
             Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problem_kind::NOT_THE_OWNER, self),

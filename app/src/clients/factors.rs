@@ -18,8 +18,9 @@ use postern_core::{engine, metrics};
 use sha2::{Digest, Sha256};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
-use super::records::UserKind::{SecurityKeys, Totp};
-use super::records::{Caller, FAILURES, UserKind};
+use super::records::Caller;
+use super::tables::UserKind::{SecurityKeys, Totp};
+use super::tables::{FAILURES, UserKind};
 use super::user::ClientUser;
 
 /// A new user with an unconfirmed TOTP secret.
@@ -137,7 +138,7 @@ impl Caller {
     pub(super) async fn throttled_users(&self) -> Result<Vec<(SubjectId, ThrottleState)>> {
         let mut users = Vec::new();
         for (slot, state) in self.slot.throttled().await? {
-            let user_record = ClientUser::in_slot(self, Totp, &slot).update().load::<User>().await?;
+            let user_record = ClientUser::in_slot(self, Totp, &slot).update().load().await?;
             users.extend(user_record.and_then(|user_record| user_record.subject).map(|subject| (subject.id, state)));
         }
         Ok(users)

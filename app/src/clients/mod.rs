@@ -6,15 +6,19 @@
 mod api;
 mod error;
 mod factors;
+mod ownership;
 mod pages;
 mod portable;
 mod records;
 mod rotation;
+mod secrets;
 mod service;
+mod tables;
 mod user;
 
 pub use error::{ClientRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
+pub(crate) use ownership::Suspension;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};

@@ -6,7 +6,7 @@ use std::ops::AddAssign;
 use data_encoding::BASE32_NOPAD;
 use futures::future::join_all;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
-use postern_core::engine::InternalError;
+use postern_core::engine::{InternalError, RecordKey};
 use postern_core::factor::otpauth::checked_label_name;
 use postern_core::factor::security_key::{Bytes, PortableKey, State, usable_credentials};
 use postern_core::factor::setup_key;
@@ -14,15 +14,17 @@ use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{
     Activation, ApiKey, Client, ClientOptions, EmailAddress, FactorRecord, Network, Refusal, Secret, SubjectId, User,
 };
-use postern_core::port::{Expect, Key};
 use postern_core::rules::limits::MAX_KEYS;
 use serde::{Deserialize, Serialize};
 
 use super::error::{ClientRefusal, Result, UseCaseError};
 use super::factors::CredentialId;
-use super::records::{Caller, DerivedKeys, UserKind, verifier};
+use super::records::Caller;
+use super::secrets::{DerivedKeys, verifier};
 use super::service::{ApiCredentials, Clients};
+use super::tables::UserKind;
 use super::user::ClientUser;
+use crate::audit::Actor;
 
 const PAGE_SIZE: usize = 100;
 
@@ -85,7 +87,7 @@ pub struct Export {
     pub client: PortableClient,
     caller: Caller,
     /// Store keys of the users still to be exported.
-    remaining: Vec<Key>,
+    remaining: Vec<RecordKey<User>>,
 }
 
 /// The result of an import.
@@ -160,16 +162,20 @@ impl Clients {
     /// # Errors
     ///
     /// Same as [`begin_export`](Self::begin_export), and `UnknownApiKey` if `client` is needed but missing.
+    /// `AccountDisabled` or `TooManyApiKeys` for the owner of a new client.
     pub async fn import(
         &self,
         credentials: ApiCredentials<'_>,
         client: Option<&PortableClient>,
         users: Vec<PortableUser>,
         dry_run: bool,
+        operator: &Actor,
     ) -> Result<ImportSummary> {
         let caller = match self.verify_not_rotating(credentials).await? {
             Some(caller) => caller,
-            None => self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run).await?,
+            None => {
+                self.import_client(credentials, client.ok_or(ClientRefusal::UnknownApiKey)?, dry_run, operator).await?
+            }
         };
         let mut total = ImportSummary::default();
         let mut users = users.into_iter();
@@ -208,6 +214,7 @@ impl Clients {
         credentials: ApiCredentials<'_>,
         portable: &PortableClient,
         dry_run: bool,
+        operator: &Actor,
     ) -> Result<Caller> {
         let key: ApiKey = credentials.key.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
         let secret = credentials.secret.parse().map_err(|_| ClientRefusal::InvalidCredentials)?;
@@ -216,21 +223,18 @@ impl Clients {
         let now = self.backend.now();
         let matches_file =
             key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
-        // Authentication already failed, so a stored client is either disabled or has a different secret.
-        if slot.load().await?.is_some() || !matches_file {
+        if !matches_file {
             return Err(ClientRefusal::InvalidCredentials.into());
         }
         let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
         client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
         client.options = portable.options;
+        // Authentication already failed, so a stored client is disabled or suspended, or has a different secret.
+        self.insert_activated(&client, operator, dry_run).await?;
         if !dry_run {
-            self.add_to_owner(&client).await?;
-            if !slot.write(&client, Expect::Absent).await? {
-                return Err(ClientRefusal::InvalidCredentials.into());
-            }
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
         }
-        Ok(Caller::new(&self.users.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
+        Ok(Caller::new(&self.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
     }
 }
 

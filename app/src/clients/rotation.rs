@@ -1,35 +1,33 @@
 //! Rotation: moves all users of a client (the source) to another API key and secret (the target), and re-encrypts them.
 //!
-//! The two client records cannot be updated atomically. Each step is therefore one conditional write, ordered so that
-//! an interrupted rotation can be resumed:
+//! Users are spread over the cluster, so a rotation has three steps, and an interrupted one can be resumed:
 //!
-//! 1. the source is read;
-//! 2. the target is marked as receiving from the source, and stores the source's keys, encrypted with its own secret;
-//! 3. the source, as it was read in 1, is marked as rotating to the target. From here on the rotation has begun;
-//! 4. each user is frozen, copied and deleted. Several requests can do this at the same time;
-//! 5. the source is marked as done, then the target's mark is removed.
+//! 1. one commit marks the source as rotating and the target as receiving. Each stores the other's keys, encrypted with
+//!    its own secret;
+//! 2. each user is frozen, copied and deleted. Several requests can do this at the same time;
+//! 3. one commit marks the source as done and removes the target's marker.
 //!
-//! The target's marker is valid only while the source is rotating to it. Before step 3, it can be invalidated by
-//! bumping the source's revision: the delayed compare-and-set then fails and restarts. If two clients are rotated to
-//! each other concurrently, one request therefore sees either the other's marker or a write conflict. A target cannot
-//! itself be rotated until the incoming rotation has finished or been rolled back.
+//! The target's marker is valid only while the source is rotating to it: the source may have been deleted, or rotated
+//! to a third client. A target cannot itself be rotated until the incoming rotation has finished or been rolled back.
 
 use std::sync::Arc;
 
 use futures::stream::{self, StreamExt as _};
-use postern_core::engine::{self, InternalError, MAX_WRITE_ATTEMPTS};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction};
 use postern_core::factor::security_key::usable_credentials;
 use postern_core::model::{
     Client, ClientId, ClientOptions, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
     TransferState, User,
 };
-use postern_core::port::{Expect, Key, Revision, SideEffects};
+use postern_core::port::{Expect, Revision};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
-use super::records::{Caller, ClientSlot, UserKind, credential_index, delete_all};
+use super::records::{Caller, ClientSlot, delete_all};
+use super::tables::{self, UserKind, credential_index};
 use super::user::{ClientUser, is_confirmed};
+use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
 
 /// Maximum number of users migrated concurrently.
@@ -65,12 +63,12 @@ enum NextStep {
     RollBack,
 }
 
-/// Begins or resumes a rotation.
-pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
+/// Begins or resumes a rotation. `event` is recorded if it begins.
+pub(super) async fn rotate(from: &Caller, to: &Caller, audit: &AuditLog, event: &AuditEvent) -> Result<Rotation> {
     let started_at = from.now();
     let mut rolled_back = None;
     for _ in 0..MAX_WRITE_ATTEMPTS {
-        match begin(from, to, rolled_back).await? {
+        match begin(from, to, rolled_back, audit, event).await? {
             // Nothing to migrate: a rotated API key cannot create users.
             NextStep::Done => return Ok(Rotation::default()),
             NextStep::MoveUsers => {
@@ -89,37 +87,38 @@ pub(super) async fn rotate(from: &Caller, to: &Caller) -> Result<Rotation> {
     Err(InternalError::Contended.into())
 }
 
-/// Marks both clients as rotating (module docs, steps 1 to 3). `rolled_back` is an earlier target, already emptied.
-async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Result<NextStep> {
+/// Marks both clients as rotating, unless they already are. `rolled_back` is an earlier target, already emptied.
+async fn begin(
+    from: &Caller,
+    to: &Caller,
+    rolled_back: Option<ClientId>,
+    audit: &AuditLog,
+    event: &AuditEvent,
+) -> Result<NextStep> {
     let backend = from.backend();
-    for attempt in 0..MAX_WRITE_ATTEMPTS {
-        let (mut source, revision) = from.slot.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
+    let mut tx = backend.begin();
+    loop {
+        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
         if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.finished_at.is_some()) {
-            if done.to != to.client.id {
-                return Err(ClientRefusal::RotatedElsewhere.into());
-            }
-            clear_marker(to, |marker| marker.from == source.id).await?;
-            return Ok(NextStep::Done);
+            let is_same_target = done.to == to.client.id;
+            return if is_same_target { Ok(NextStep::Done) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
         }
         let is_started = source.is_rotating_to(to.client.id);
         if source.disabled_at.is_some() && !is_started {
             return Err(ClientRefusal::InvalidCredentials.into());
         }
-        // Rotations in a cycle would invalidate each other forever, so the ids decide which one gives way.
-        if attempt > 0 && !is_started && source.incoming.as_ref().is_some_and(|marker| marker.from < source.id) {
-            return Err(ClientRefusal::ConcurrentRotation.into());
-        }
-        if !ensure_not_target(backend, &source).await? {
-            continue;
-        }
-        let target = to.slot.load().await?.filter(|(target, _)| target.disabled_at.is_none());
-        let (mut target, target_revision) = target.ok_or(ClientRefusal::InvalidCredentials)?;
+        ensure_not_target(backend, &mut tx, &source).await?;
+        let target = tx.get(&to.slot.key).await?.filter(|target| target.disabled_at.is_none());
+        let mut target = target.ok_or(ClientRefusal::InvalidCredentials)?;
         if target.rotated.is_some() {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
         let is_marked = target.incoming.as_ref().is_some_and(|marker| marker.from == source.id);
-        if !is_marked && !ensure_not_target(backend, &target).await? {
-            continue;
+        if is_started && is_marked {
+            return Ok(NextStep::MoveUsers);
+        }
+        if !is_marked {
+            ensure_not_target(backend, &mut tx, &target).await?;
         }
         if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
             let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
@@ -127,66 +126,54 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Res
             let is_disabled = other.is_none_or(|(client, _)| client.disabled_at.is_some());
             return if is_disabled { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
         }
-        if is_started && is_marked {
-            return Ok(NextStep::MoveUsers);
-        }
 
-        // Always write, so that a concurrent attempt to clear the rotation marker fails its compare-and-set.
         target.incoming =
             Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
         if target.options == ClientOptions::default() {
             target.options = source.options;
         }
-        if !to.slot.write(&target, Expect::Revision(target_revision)).await? {
-            continue;
-        }
+        to.slot.put(&mut tx, &target)?;
         let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, is_aborted: false });
-        source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: from.now(), finished_at: None, target });
+        source.rotated = Some(OutgoingRotation { to: to.client.id, started_at: tx.now, finished_at: None, target });
         source.incoming = None;
-        if from.slot.write(&source, Expect::Revision(revision)).await? {
+        from.slot.put(&mut tx, &source)?;
+        audit.stage(&mut tx, event.clone())?;
+        if tx.commit().await? {
             return Ok(NextStep::MoveUsers);
         }
     }
-    Err(InternalError::Contended.into())
 }
 
 /// Deletes the old client's credential index and counters, and marks the rotation as finished.
 async fn finish(from: &Caller, to: &Caller) -> Result<()> {
     delete_all(from.backend(), &credential_index(&from.client)).await?;
     from.slot.reset_usage().await?;
-    let mark_done = |client: &mut Client| {
-        let rotated = client.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
+    let mut tx = from.backend().begin();
+    loop {
+        let mut source = tx.get(&from.slot.key).await?.ok_or(ClientRefusal::InvalidCredentials)?;
+        let rotated = source.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
         let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
-        rotated.finished_at.get_or_insert(from.now());
+        rotated.finished_at.get_or_insert(tx.now);
         rotated.target = None;
-        Ok(())
-    };
-    from.slot.update(mark_done).await?.ok_or(ClientRefusal::InvalidCredentials)?;
-    Ok(clear_marker(to, |marker| marker.from == from.client.id).await?)
-}
-
-async fn clear_marker(target: &Caller, matches: impl Fn(&IncomingRotation) -> bool) -> Result<(), InternalError> {
-    for _ in 0..MAX_WRITE_ATTEMPTS {
-        let Some((mut client, revision)) = target.slot.load().await? else { return Ok(()) };
-        let is_marked = client.incoming.take_if(|marker| matches(marker)).is_some();
-        if !is_marked || target.slot.write(&client, Expect::Revision(revision)).await? {
+        from.slot.put(&mut tx, &source)?;
+        if let Some(mut target) = tx.get(&to.slot.key).await?
+            && target.incoming.take_if(|marker| marker.from == source.id).is_some()
+        {
+            to.slot.put(&mut tx, &target)?;
+        }
+        if tx.commit().await? {
             return Ok(());
         }
     }
-    Err(InternalError::Contended)
 }
 
-/// Fails if a rotation to `client` is in progress, and invalidates any that is still starting. Returns `false` on a
-/// write conflict, in which case the caller must reload the client and retry.
-pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -> Result<bool> {
-    let Some(marker) = &client.incoming else { return Ok(true) };
+/// Fails if a rotation to `client` is in progress. One that begins later changes `client`, and so conflicts with `tx`.
+pub(super) async fn ensure_not_target(backend: &Arc<Backend>, tx: &mut Transaction<'_>, client: &Client) -> Result<()> {
+    let Some(marker) = &client.incoming else { return Ok(()) };
     let slot = ClientSlot::new(backend, marker.key.as_str());
-    match slot.load().await? {
-        Some((source, _)) if source.is_rotating_to(client.id) => Err(ClientRefusal::RotationUnfinished.into()),
-        Some((source, revision)) if source.rotated.is_none() => {
-            Ok(slot.write(&source, Expect::Revision(revision)).await?)
-        }
-        _ => Ok(true),
+    match tx.get(&slot.key).await? {
+        Some(source) if source.is_rotating_to(client.id) => Err(ClientRefusal::RotationUnfinished.into()),
+        _ => Ok(()),
     }
 }
 
@@ -220,11 +207,11 @@ async fn roll_back(source: &Caller, started_at: Timestamp) -> Result<(ClientId, 
 impl Caller {
     /// Encrypts `other`'s derived keys under this client's key, with both client IDs as associated data.
     fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
-        self.records.seal(&Key::new(self.client.id, format_args!("rotation/{}", other.client.id)), &other.keys)
+        self.records.seal(&tables::wrapped_keys(self.client.id, other.client.id), &other.keys)
     }
 
     fn unwrap_keys(&self, slot: ClientSlot, other: Client, wrapped: &[u8]) -> Result<Self, InternalError> {
-        let keys = self.records.open(&Key::new(self.client.id, format_args!("rotation/{}", other.id)), wrapped)?;
+        let keys = self.records.open(&tables::wrapped_keys(self.client.id, other.id), wrapped)?;
         Ok(Self::new(&self.factors, slot, other, keys, self.network))
     }
 
@@ -236,9 +223,14 @@ impl Caller {
             Some((source, _)) if source.is_rotating_to(self.client.id) => {
                 self.source = Some(Box::new(self.unwrap_keys(slot, source, &marker.keys)?));
             }
-            // A concurrent request may be starting this rotation, so keep the marker.
-            Some((source, _)) if source.rotated.is_none() => {}
-            _ => clear_marker(self, |current| current == marker).await?,
+            _ => {
+                // After a conflict, the next request removes the marker.
+                if let Some((mut client, revision)) = self.slot.load().await?
+                    && client.incoming.take_if(|current| *current == *marker).is_some()
+                {
+                    self.slot.write(&client, Expect::Revision(revision)).await?;
+                }
+            }
         }
         Ok(())
     }
@@ -308,7 +300,7 @@ impl Transfer<'_> {
             copy_attempts(old, &new).await?;
         }
         let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
-        let is_written = engine::write_user(&new, &user_record, expect, SideEffects::default(), now).await?.is_some();
+        let is_written = new.write(&user_record, expect).await?.is_some();
         if self.is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
@@ -341,8 +333,7 @@ async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(Us
             Some(current) if *current == state => return Ok(Some((user_record, revision))),
             Some(current) => current.clone_from(&state),
         }
-        let expect = Expect::Revision(revision);
-        if let Some(revision) = engine::write_user(user, &user_record, expect, SideEffects::default(), now).await? {
+        if let Some(revision) = user.write(&user_record, Expect::Revision(revision)).await? {
             return Ok(Some((user_record, revision)));
         }
     }

@@ -3,30 +3,31 @@
 //! A user may close the page before saving the API secret, so the UI can issue replacements. The first secret to be
 //! confirmed or used revokes the others.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS};
-use postern_core::factor::email_code;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::factor::{Factors, email_code};
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
     Secret, SessionContext, SessionHandle, Timestamp, Usage,
 };
-use postern_core::port::{Count, Expect, Key, Lane, Revision, Scope, SideEffects, Window};
-use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, MAX_API_KEYS};
+use postern_core::port::{Count, Expect, Lane, Revision, Window};
+use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
 use postern_core::rules::step_up;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 
 use super::error::{ClientRefusal, Result, UseCaseError};
-use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credential_index, delete_all, verifier};
+use super::records::{Caller, ClientSlot, delete_all};
 use super::rotation::{self, Rotation};
-use crate::audit::{Action, Actor, ActorKind, AuditEvent};
+use super::secrets::{DerivedKeys, verifier};
+use super::tables::{self, UserKind, credential_index};
+use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
-use crate::users::{SessionState, Users};
+use crate::users::{SessionState, UserRepository, Users};
 
 /// Rate limit on API key requests, per network and email address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
@@ -37,12 +38,18 @@ const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
 /// Maximum number of unconfirmed secrets for one API key.
 const MAX_UNSAVED_SECRETS: usize = 5;
 
+/// Number of clients that a list reads at a time.
+const PAGE_SIZE: usize = 500;
+
 /// Manages and authenticates API keys.
 #[derive(Clone)]
 pub struct Clients {
     pub(super) backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub(super) users: Arc<Users>,
+    pub(super) repository: UserRepository,
+    pub(super) audit: AuditLog,
     emails: EmailQueue,
+    pub(super) factors: Factors,
     gateway_key: Option<Arc<Secret<String>>>,
 }
 
@@ -86,8 +93,15 @@ pub struct ClientSummary {
 }
 
 impl Clients {
-    pub fn new(users: Users, emails: EmailQueue) -> Self {
-        Self { backend: Arc::clone(&users.backend), users, emails, gateway_key: None }
+    pub fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        emails: EmailQueue,
+        factors: Factors,
+    ) -> Self {
+        Self { backend, users: Arc::new(users), repository, audit, emails, factors, gateway_key: None }
     }
 
     /// Sets the gateway key that callers must present to request or activate API keys.
@@ -107,8 +121,8 @@ impl Clients {
     }
 
     /// Returns an audit event about an API key. It names the key by its first characters.
-    fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
-        let event = self.users.audit.event(action, actor.clone(), network);
+    pub(super) fn event(&self, action: Action, actor: &Actor, network: Option<Network>, client: &Client) -> AuditEvent {
+        let event = self.audit.event(action, actor.clone(), network);
         event.address(&client.address).detail(client.key.as_str().get(..8).unwrap_or_default())
     }
 
@@ -129,41 +143,60 @@ impl Clients {
     /// Creates an API key that expires unless activated. Counts against the email rate limits.
     pub(super) async fn create_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
         let now = self.backend.now();
-        let requests = Key::new(self.emails.address_and_network_slot(address, network), "key-pause");
+        let requests = tables::key_requests(&self.backend.lookup, address, network);
         if let Count::Over(until) = self.backend.store.count(&requests, &REQUEST_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
         }
         self.emails.count_send(address, network, now).await?;
-        self.insert_key(network, address).await
+        let client = Client { issuer: self.upcoming_issuer(address).await?, ..self.new_client(address) };
+        self.slot(client.key.as_str()).write(&client, Expect::Absent).await?;
+        tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
+        Ok(client)
     }
 
     /// Creates and activates an API key without an email or its rate limits. Returns the key and its secret.
     ///
     /// # Errors
     ///
-    /// `TooManyApiKeys` for this owner.
+    /// `AccountDisabled` or `TooManyApiKeys` for this owner.
     pub async fn create_for_operator(&self, owner: &EmailAddress, operator: &Actor) -> Result<(ApiKey, ApiSecret)> {
-        let Client { key, .. } = self.insert_key(Network::LOCAL, owner).await?;
-        let secret = self.create_secret(Network::LOCAL, operator, owner, key.as_str(), false).await?;
-        Ok((key, secret))
+        let mut client = self.new_client(owner);
+        let secret = self.add_secret(&mut client, false);
+        self.insert_activated(&client, operator, false).await?;
+        let network = Network::LOCAL;
+        tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
+        Ok((client.key, secret))
     }
 
-    async fn insert_key(&self, network: Network, address: &EmailAddress) -> Result<Client> {
+    /// Stores a client that an operator has activated. Fails with `InvalidCredentials` if its API key exists.
+    pub(super) async fn insert_activated(&self, client: &Client, operator: &Actor, dry_run: bool) -> Result<()> {
+        let slot = self.slot(client.key.as_str());
+        let mut tx = self.backend.begin();
+        loop {
+            if tx.get(&slot.key).await?.is_some() {
+                return Err(ClientRefusal::InvalidCredentials.into());
+            }
+            self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL).await?;
+            if dry_run || tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    fn new_client(&self, address: &EmailAddress) -> Client {
         let mut key = [0; 20];
         self.backend.entropy.fill(&mut key);
-        let client = Client::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now());
-        self.slot(client.key.as_str()).write(&client, Expect::Absent).await?;
-        tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
-        Ok(client)
+        Client::new(self.backend.entropy.id(), key.into(), address.clone(), self.backend.now())
     }
 
     /// Activates an API key and returns its secret, which is never shown again.
     ///
     /// # Errors
     ///
-    /// `UnknownApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
+    /// `UnknownApiKey` unless the key was sent to this address, `AlreadyActivated`, `AccountDisabled` or
+    /// `TooManyApiKeys`.
     pub async fn activate(&self, network: Network, address: &str, key: &str) -> Result<ApiSecret> {
-        self.create_secret(network, &Actor::ANONYMOUS, &address.parse().map_err(Refusal::from)?, key, false).await
+        self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
     }
 
     /// Activates an API key if necessary, and issues an unconfirmed secret for display in the UI.
@@ -172,30 +205,42 @@ impl Clients {
     ///
     /// As [`activate`](Self::activate), with `AlreadyActivated` once a secret was saved or used, or five were shown.
     pub async fn show_secret(&self, network: Network, owner: &EmailAddress, key: &str) -> Result<ShownSecret> {
-        let secret = self.create_secret(network, &Actor::ANONYMOUS, owner, key, true).await?;
+        let secret = self.create_secret(network, owner, key, true).await?;
         Ok(ShownSecret { fingerprint: BASE64URL_NOPAD.encode(&verifier(&secret)), secret })
     }
 
     async fn create_secret(
         &self,
         network: Network,
-        actor: &Actor,
         owner: &EmailAddress,
         key: &str,
         is_from_ui: bool,
     ) -> Result<ApiSecret> {
         let slot = self.slot(key);
-        let Some((mut client, revision)) = slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)) else {
-            return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
-        };
-        if client.activated.is_some() && !(is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
-            return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
+        let mut tx = self.backend.begin();
+        loop {
+            let Some(mut client) = tx.get(&slot.key).await?.filter(|client| client.is_owned_by(owner)) else {
+                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            };
+            if client.activated.is_none() && self.is_request_void(&mut tx, &client).await? {
+                return self.reject_credentials(network, key, ClientRefusal::UnknownApiKey).await;
+            }
+            let may_replace_secret = is_from_ui && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets());
+            if client.activated.is_some() && !may_replace_secret {
+                return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
+            }
+            let id = client.id;
+            let secret = self.add_secret(&mut client, is_from_ui);
+            self.stage_activation(&mut tx, client, &Actor::ANONYMOUS, network).await?;
+            if tx.commit().await? {
+                tracing::info!(target: "postern::auth", client = %id, result = "activated", %network, "client");
+                return Ok(secret);
+            }
         }
-        // The key is listed first: if the owner is disabled after this check, the key is suspended with the others.
-        self.add_to_owner(&client).await?;
-        if self.users.index.is_disabled(owner, self.backend.now()).await? {
-            return Err(Refusal::AccountDisabled.into());
-        }
+    }
+
+    /// Gives the client a new secret. One that the UI shows stays unconfirmed until it is saved or used.
+    fn add_secret(&self, client: &mut Client, is_from_ui: bool) -> ApiSecret {
         let mut bytes = [0; 32];
         self.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
@@ -204,12 +249,21 @@ impl Clients {
         let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
         activation.verifier = verifier;
         activation.unsaved.extend(is_from_ui.then_some(verifier));
-        let event = self.event(Action::ApiKeyActivated, actor, Some(network), &client);
-        if !slot.write_audited(&client, revision, &self.users.audit, event).await? {
-            return self.reject_credentials(network, key, ClientRefusal::AlreadyActivated).await;
-        }
-        tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
-        Ok(secret)
+        secret
+    }
+
+    /// Stages a client that has a new secret, with its owner's list and account and the audit event.
+    async fn stage_activation(
+        &self,
+        tx: &mut Transaction<'_>,
+        mut client: Client,
+        actor: &Actor,
+        network: Network,
+    ) -> Result<()> {
+        client.issuer = self.issue_for(tx, &client.address).await?;
+        self.add_to_owner(tx, &client).await?;
+        self.slot(client.key.as_str()).put(tx, &client)?;
+        Ok(self.audit.stage(tx, self.event(Action::ApiKeyActivated, actor, Some(network), &client))?)
     }
 
     /// Records that the owner saved a secret, and revokes the others.
@@ -255,7 +309,7 @@ impl Clients {
     /// Verifies API credentials, including those of disabled clients. Unknown API keys take the same time.
     async fn verify(&self, network: Network, credentials: ApiCredentials<'_>) -> Result<Option<(Caller, Revision)>> {
         let slot = self.slot(credentials.key.parse().as_ref().map_or("", ApiKey::as_str));
-        let mut found = slot.load().await?;
+        let mut found = slot.load().await?.filter(|(client, _)| !client.is_suspended());
         let secret = credentials.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
         let verifier = verifier(&secret);
         let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
@@ -266,11 +320,10 @@ impl Clients {
                 Err(UseCaseError::Refused(_)) => return Ok(None),
                 revoked => revoked?,
             }
-            found = slot.load().await?;
+            found = slot.load().await?.filter(|(client, _)| !client.is_suspended());
         }
         let keys = DerivedKeys::new(&secret);
-        let found = found.filter(|(client, _)| !client.is_suspended);
-        Ok(found.map(|(client, revision)| (Caller::new(&self.users.factors, slot, client, keys, network), revision)))
+        Ok(found.map(|(client, revision)| (Caller::new(&self.factors, slot, client, keys, network), revision)))
     }
 
     /// Records an authentication failure. Fails with `refusal`, or with `TooManyRefusals` once rate limited.
@@ -301,9 +354,8 @@ impl Clients {
         if from.client.id == to.client.id {
             return Err(ClientRefusal::RotatedElsewhere.into());
         }
-        let rotation = rotation::rotate(&from, &to).await?;
         let event = self.event(Action::ApiKeyRotated, &Actor::ANONYMOUS, Some(network), &from.client);
-        self.users.audit.record(event).await?;
+        let rotation = rotation::rotate(&from, &to, &self.audit, &event).await?;
         let client = from.client.id;
         let to = to.client.id;
         let moved = rotation.totp_complete + rotation.keys_complete;
@@ -313,13 +365,17 @@ impl Clients {
     }
 
     /// Returns the email address whose API keys this session may manage. If the address belongs to an account, the user
-    /// must be signed in; otherwise an email code would bypass the account's second factor.
+    /// must be signed in; otherwise an email code would bypass the account's second factor. The account must also have
+    /// proved the address, or an operator's typing mistake would hand it somebody else's keys.
     pub(super) async fn owner(&self, state: &SessionState) -> Result<EmailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
-        if state.account().is_none() && self.users.index.has_account(&address, state.now).await? {
+        if state.account().is_some() && !state.user().has_proved_address() {
+            return Err(ClientRefusal::AddressNotProved.into());
+        }
+        if state.account().is_none() && self.repository.has_account(&address, state.now).await? {
             return Err(ClientRefusal::AddressHasAccount.into());
         }
         Ok(address)
@@ -411,28 +467,33 @@ impl Clients {
     }
 
     async fn disable(&self, key: &str, actor: &Actor, network: Option<Network>) -> Result<()> {
-        let disable = |client: &mut Client| {
-            let was_enabled = client.disabled_at.replace(self.backend.now()).is_none();
-            was_enabled.then(|| self.event(Action::ApiKeyDisabled, actor, network, client))
-        };
-        let client = self.slot(key).update_audited(&self.users.audit, disable).await?.id;
-        let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
-        tracing::info!(target: "postern::auth", %client, result = "disabled", by, "client");
-        Ok(())
-    }
-
-    /// Suspends the API keys of an address while its account is disabled, or lifts the suspension.
-    pub(crate) async fn set_suspended(&self, owner: &EmailAddress, is_suspended: bool) -> Result<(), InternalError> {
-        for client in self.load_owned(owner).await? {
-            let change = |client: &mut Client| {
-                client.is_suspended = is_suspended;
-                Ok(())
-            };
-            if let Err(UseCaseError::InternalError(error)) = self.slot(client.key.as_str()).update(change).await {
-                return Err(error);
+        let slot = self.slot(key);
+        let mut tx = self.backend.begin();
+        loop {
+            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            self.stage_disabling(&mut tx, &mut client, actor, network)?;
+            if tx.commit().await? {
+                let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
+                tracing::info!(target: "postern::auth", client = %client.id, result = "disabled", by, "client");
+                return Ok(());
             }
         }
-        Ok(())
+    }
+
+    /// Stages nothing if the client is already disabled.
+    fn stage_disabling(
+        &self,
+        tx: &mut Transaction<'_>,
+        client: &mut Client,
+        actor: &Actor,
+        network: Option<Network>,
+    ) -> Result<(), InternalError> {
+        if client.disabled_at.is_some() {
+            return Ok(());
+        }
+        client.disabled_at = Some(tx.now);
+        self.slot(client.key.as_str()).put(tx, client)?;
+        self.audit.stage(tx, self.event(Action::ApiKeyDisabled, actor, network, client))
     }
 
     /// Deletes a client with its users. It is disabled first and deleted last, so an interrupted call can be repeated.
@@ -442,30 +503,32 @@ impl Clients {
     /// `UnknownApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
     pub async fn delete_for_operator(&self, key: &str, operator: &Actor) -> Result<()> {
         let slot = self.slot(key);
-        self.load_deletable(&slot).await?;
-        self.disable_for_operator(key, operator).await?;
-        // Check again: a rotation to this client may have started just before it was disabled.
-        let client = self.load_deletable(&slot).await?;
+        let mut tx = self.backend.begin();
+        let client = loop {
+            let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
+            rotation::ensure_not_target(&self.backend, &mut tx, &client).await?;
+            self.stage_disabling(&mut tx, &mut client, operator, None)?;
+            if tx.commit().await? {
+                break client;
+            }
+        };
         for kind in UserKind::ALL {
             delete_all(&self.backend, &kind.record_name(&client)).await?;
         }
         delete_all(&self.backend, &credential_index(&client)).await?;
-        self.remove_from_owner(&client).await?;
         slot.reset_usage().await?;
-        self.users.audit.record(self.event(Action::ApiKeyDeleted, operator, None, &client)).await?;
-        self.backend.store.delete(&slot.key, Expect::Anything, self.backend.now()).await?;
-        tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
-        Ok(())
-    }
-
-    async fn load_deletable(&self, slot: &ClientSlot) -> Result<Client> {
-        for _ in 0..MAX_WRITE_ATTEMPTS {
-            let (client, _) = slot.load().await?.ok_or(ClientRefusal::UnknownApiKey)?;
-            if rotation::ensure_not_target(&self.backend, &client).await? {
-                return Ok(client);
+        let mut tx = self.backend.begin();
+        // Another call may have deleted the client meanwhile.
+        while tx.get(&slot.key).await?.is_some_and(|current| current.id == client.id) {
+            tx.delete(&slot.key);
+            self.remove_from_owner(&mut tx, &client).await?;
+            self.audit.stage(&mut tx, self.event(Action::ApiKeyDeleted, operator, None, &client))?;
+            if tx.commit().await? {
+                break;
             }
         }
-        Err(InternalError::Contended.into())
+        tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
+        Ok(())
     }
 
     /// Returns all clients, oldest first. Unreadable records are logged and skipped.
@@ -474,22 +537,26 @@ impl Clients {
     ///
     /// Fails if the store is unavailable.
     pub async fn list(&self) -> Result<Vec<ClientSummary>, InternalError> {
-        let mut scan = self.backend.store.scan(Scope::Named(CLIENT.to_owned()), self.backend.now()).await?;
-        // A scan may return a client twice.
-        let mut clients = BTreeMap::new();
-        while let Some(values) = scan.next().await? {
-            for value in values {
-                let client = self.backend.records.decrypt_scanned::<Client>(&value)?;
-                clients.extend(client.map(|client| ((client.requested_at, value.key), client)));
+        let mut clients: Vec<Client> = Vec::new();
+        let mut after = None;
+        loop {
+            let range = tables::clients(after, PAGE_SIZE);
+            let page = self.backend.records.page::<Client>(&range, self.backend.now()).await?;
+            clients.extend(page.items);
+            after = page.next;
+            if after.is_none() {
+                break;
             }
         }
+        clients.sort_by_key(|client| client.requested_at);
         let mut summaries = Vec::new();
-        for client in clients.into_values() {
+        for client in clients {
+            let is_suspended = client.is_suspended() && client.disabled_at.is_none();
             let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
             summaries.push(ClientSummary {
                 key: client.key.to_string(),
                 address: (&client.address).into(),
-                state: if client.is_suspended { "suspended" } else { client.state().name() }.to_owned(),
+                state: if is_suspended { "suspended" } else { client.state().name() }.to_owned(),
                 asked_at: client.requested_at.rfc3339(),
                 activated_at: client.activated.map(|activated| activated.at.rfc3339()),
                 last_used_at: client.last_used_at.map(Timestamp::rfc3339),
@@ -499,60 +566,6 @@ impl Clients {
             });
         }
         Ok(summaries)
-    }
-
-    /// Returns the store key of an owner's API key index. Entries may be stale, so readers re-check ownership.
-    fn owner_index(&self, owner: &EmailAddress) -> Key {
-        Key::new(self.backend.lookup.name("address", &owner.normalized()), "clients")
-    }
-
-    async fn load_owned(&self, owner: &EmailAddress) -> Result<Vec<Client>, InternalError> {
-        let keys = self.backend.records.load::<Vec<ApiKey>>(&self.owner_index(owner), self.backend.now()).await?;
-        let mut clients = Vec::new();
-        for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
-            let found = InternalError::skip_unreadable(self.slot(key.as_str()).load().await)?;
-            clients.extend(found.map(|(client, _)| client).filter(|client| client.is_owned_by(owner)));
-        }
-        Ok(clients)
-    }
-
-    /// Adds a client to its owner's API key index, and prunes expired entries.
-    pub(super) async fn add_to_owner(&self, client: &Client) -> Result<()> {
-        let index = self.owner_index(&client.address);
-        let now = self.backend.now();
-        let mut update = self.backend.records.update(&index, now);
-        loop {
-            let mut keys = Vec::new();
-            for key in update.load::<Vec<ApiKey>>().await?.unwrap_or_default() {
-                let stored = self.backend.store.load(&self.slot(key.as_str()).key, now).await?;
-                keys.extend(stored.map(|_| key));
-            }
-            if !keys.contains(&client.key) {
-                if keys.len() >= MAX_API_KEYS {
-                    return Err(ClientRefusal::TooManyApiKeys.into());
-                }
-                keys.push(client.key.clone());
-            }
-            if update.write(&keys, None, SideEffects::default()).await?.is_some() {
-                return Ok(());
-            }
-        }
-    }
-
-    async fn remove_from_owner(&self, client: &Client) -> Result<(), InternalError> {
-        let index = self.owner_index(&client.address);
-        let mut update = self.backend.records.update(&index, self.backend.now());
-        while let Some(mut keys) = update.load::<Vec<ApiKey>>().await? {
-            keys.retain(|key| *key != client.key);
-            let is_removed = match keys[..] {
-                [] => update.delete().await?,
-                _ => update.write(&keys, None, SideEffects::default()).await?.is_some(),
-            };
-            if is_removed {
-                break;
-            }
-        }
-        Ok(())
     }
 }
 

@@ -5,19 +5,20 @@
 
 use std::time::Duration;
 
+use async_trait::async_trait;
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::{self, Committed, InternalError, Records, Update, VerificationContext, Verified};
+use postern_core::engine::{InternalError, RecordKey, Records, Transaction, Update, VerificationContext, Verified};
 use postern_core::factor::Factors;
 use postern_core::factor::security_key::{AppId, State, usable_credentials};
 use postern_core::metrics;
 use postern_core::model::{FactorRecord, Refusal, Subject, SubjectId, Timestamp, TransferState, User};
-use postern_core::port::{Expect, Key, Revision, SideEffects};
+use postern_core::port::{Expect, Key, Revision};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
-use serde::{Deserialize, Serialize};
 
 use super::error::{ClientRefusal, Result};
-use super::records::{Caller, UserKind, credential_index};
+use super::records::Caller;
+use super::tables::{self, IndexEntry, UserKind};
 
 /// Tombstone lifetime for users deleted during a key rotation. Must outlast any in-flight request.
 const TOMBSTONE_TTL: Duration = Duration::from_mins(10);
@@ -28,16 +29,10 @@ const RESERVATION_TTL: Duration = Duration::from_mins(10);
 pub(super) struct ClientUser<'a> {
     pub caller: &'a Caller,
     pub kind: UserKind,
-    pub key: Key,
+    pub key: RecordKey<User>,
 }
 
-#[derive(Serialize, Deserialize)]
-struct IndexEntry {
-    /// Hashed ID of the user who owns the credential.
-    slot: String,
-    reserved_at: Timestamp,
-}
-
+#[async_trait]
 impl VerificationContext for ClientUser<'_> {
     type PriorState = ();
     type Output = Verified;
@@ -51,16 +46,12 @@ impl VerificationContext for ClientUser<'_> {
         &self.caller.factors
     }
 
-    fn user_key(&self) -> &Key {
+    fn user_key(&self) -> &RecordKey<User> {
         &self.key
     }
 
     fn policy(&self, _now: Timestamp) -> Policy {
         limits::SUBJECT
-    }
-
-    fn expires_at(&self, user_record: &User, now: Timestamp) -> Option<Timestamp> {
-        (!is_confirmed(user_record)).then_some(now + self.caller.client.options.enrolment_lifetime())
     }
 
     fn has_expired(&self, record: &FactorRecord, now: Timestamp) -> bool {
@@ -75,8 +66,10 @@ impl VerificationContext for ClientUser<'_> {
         }
     }
 
-    fn accept(&self, _: &mut User, (): (), verified: &Verified, _: Timestamp) -> Result<Committed<Verified>> {
-        Ok(Committed { output: verified.clone(), effects: SideEffects::default() })
+    async fn accept(&self, user: User, (): (), verified: &Verified, tx: &mut Transaction<'_>) -> Result<Verified> {
+        let expires_at = self.expires_at(&user, tx.now);
+        tx.put(&self.key, &user, expires_at)?;
+        Ok(verified.clone())
     }
 }
 
@@ -90,20 +83,25 @@ impl<'a> ClientUser<'a> {
     }
 
     pub fn in_slot(caller: &'a Caller, kind: UserKind, slot: &str) -> Self {
-        Self { caller, kind, key: Key::new(slot, kind.record_name(&caller.client)) }
+        Self { caller, kind, key: tables::user(&caller.client, kind, slot) }
     }
 
     /// Returns the store key of the user's failed-attempt counter.
     pub fn attempts(&self) -> Key {
-        engine::attempts_key(&self.key, &self.kind.factor())
+        tables::attempts(self.kind, self.key.slot())
     }
 
-    pub fn update(&self) -> Update<'_> {
+    /// Returns when the record expires: only while it has no confirmed factor.
+    fn expires_at(&self, user_record: &User, now: Timestamp) -> Option<Timestamp> {
+        (!is_confirmed(user_record)).then_some(now + self.caller.client.options.enrolment_lifetime())
+    }
+
+    pub fn update(&self) -> Update<'_, User> {
         self.records().update(&self.key, self.caller.now())
     }
 
     /// Loads the record. Fails if it is missing, a tombstone, or being moved to another client.
-    pub async fn load(&self, update: &mut Update<'_>) -> Result<User> {
+    pub async fn load(&self, update: &mut Update<'_, User>) -> Result<User> {
         let user_record = update.load().await?.ok_or(Refusal::NotEnrolled)?;
         self.admit(&user_record, self.caller.now())?;
         Ok(user_record)
@@ -114,8 +112,14 @@ impl<'a> ClientUser<'a> {
     }
 
     /// Writes the record. Returns `None` if it has changed since `update` loaded it.
-    pub async fn save(&self, update: &Update<'_>, user_record: &User) -> Result<Option<Revision>, InternalError> {
-        update.write(user_record, self.expires_at(user_record, self.caller.now()), SideEffects::default()).await
+    pub async fn save(&self, update: &Update<'_, User>, user_record: &User) -> Result<Option<Revision>, InternalError> {
+        update.write(user_record, self.expires_at(user_record, self.caller.now())).await
+    }
+
+    /// Writes the record. Returns `None` unless `expect` is met.
+    pub async fn write(&self, user_record: &User, expect: Expect) -> Result<Option<Revision>, InternalError> {
+        let now = self.caller.now();
+        self.records().write(&self.key, expect, user_record, self.expires_at(user_record, now), now).await
     }
 
     /// Changes the record by compare-and-set.
@@ -154,13 +158,13 @@ impl<'a> ClientUser<'a> {
 
     /// Deletes the user, their attempt counter and their index entries. Returns `false` on a write conflict. Leaves a
     /// tombstone during key rotation, so that a concurrent migration cannot resurrect the user.
-    pub async fn try_remove(&self, update: &Update<'_>, user_record: &User) -> Result<bool> {
+    pub async fn try_remove(&self, update: &Update<'_, User>, user_record: &User) -> Result<bool> {
         let is_removed = match (&self.caller.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
                 let tombstone = User { subject, ..User::default() };
                 let now = self.caller.now();
-                update.write(&tombstone, Some(now + TOMBSTONE_TTL), SideEffects::default()).await?.is_some()
+                update.write(&tombstone, Some(now + TOMBSTONE_TTL)).await?.is_some()
             }
             _ => update.delete().await?,
         };
@@ -186,13 +190,13 @@ impl<'a> ClientUser<'a> {
         let key = index_key(self.caller, credential);
         let mut update = self.records().update(&key, now);
         loop {
-            if let Some(entry) = update.load::<IndexEntry>().await?.filter(|entry| entry.slot != self.key.slot())
+            if let Some(entry) = update.load().await?.filter(|entry| entry.slot != self.key.slot())
                 && (now < entry.reserved_at + RESERVATION_TTL || is_enrolled(self.caller, &entry, credential).await?)
             {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
             let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
-            if update.write(&entry, None, SideEffects::default()).await?.is_some() {
+            if update.write(&entry, None).await?.is_some() {
                 return Ok(());
             }
         }
@@ -203,7 +207,7 @@ impl<'a> ClientUser<'a> {
         for credential in credentials {
             let key = index_key(self.caller, credential);
             let mut update = self.records().update(&key, self.caller.now());
-            let released = match update.load::<IndexEntry>().await {
+            let released = match update.load().await {
                 Ok(Some(entry)) if entry.slot == self.key.slot() => update.delete().await,
                 other => other.map(|_| false),
             };
@@ -216,7 +220,7 @@ impl<'a> ClientUser<'a> {
         let key = index_key(self.caller, credential);
         let now = self.caller.now();
         let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
-        self.records().write(&key, Expect::Anything, &entry, None, SideEffects::default(), now).await?;
+        self.records().write(&key, Expect::Anything, &entry, None, now).await?;
         self.records().store.delete(&index_key(from, credential), Expect::Anything, now).await?;
         Ok(())
     }
@@ -228,13 +232,13 @@ fn qualified_id(credential: &State) -> String {
     format!("{} {party}", BASE64URL_NOPAD.encode(&credential.credential_id))
 }
 
-fn index_key(caller: &Caller, credential: &State) -> Key {
-    Key::new(caller.index.name("credential", &qualified_id(credential)), credential_index(&caller.client))
+fn index_key(caller: &Caller, credential: &State) -> RecordKey<IndexEntry> {
+    tables::credential(&caller.client, &caller.index, &qualified_id(credential))
 }
 
 /// Returns whether the user referenced by `entry` still owns the credential.
 async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
-    let user_record = ClientUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<User>().await?;
+    let user_record = ClientUser::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load().await?;
     Ok(usable_credentials(&user_record.unwrap_or_default())?
         .iter()
         .any(|key| qualified_id(key) == qualified_id(credential)))

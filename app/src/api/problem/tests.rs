@@ -28,6 +28,8 @@ fn logged_error_code_matches_problem_type() {
         Refusal::TooManyAppPasswords,
         Refusal::TooManyChallenges { until },
         Refusal::TooManyRenewals { until },
+        Refusal::TooManyChanges { until },
+        Refusal::InvitationExpired,
         Refusal::StepUp { with: vec![FactorKind::new("totp")] },
         Refusal::SecondFactorNeeded,
         Refusal::ApprovedKeyNeeded,

@@ -105,7 +105,9 @@ async fn send_code(client: Input) -> UiResult {
 #[component]
 pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = match flash.outcome() {
-        Some(Outcome::SteppedUp | Outcome::AddressVerified) => Some(NoteView::done(message!("clients-confirmed"))),
+        Some(Outcome::SteppedUp | Outcome::SubmitAgain | Outcome::AddressVerified) => {
+            Some(NoteView::done(message!("clients-confirmed")))
+        }
         _ => refusal_note(&flash, CredentialFields::Key, now),
     };
     let link = view! { <a href=Page::RotateClient.path()>{t!("clients-disable-instead", "link")}</a> };

@@ -1,19 +1,20 @@
-//! `/clients`: verifies an address, lists its API keys and requests new ones.
+//! `/clients`: verifies an address, lists its API keys, requests new ones and reviews suspended ones.
 
-use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ClientState, EmailAddress, Timestamp};
+use postern_core::factor::email_code::{self, Purpose};
+use postern_core::model::{Client, ClientState, EmailAddress, Refusal, SuspensionCause, Timestamp, UserId};
 
 use super::secret::Activate;
 use super::shared::{
     CredentialFields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, none_if_refused, owner_context, refusal_note,
 };
+use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::service::{Clients, OwnedClient};
 use crate::email::CodeForm;
 use crate::factors::email::cards::{AddressCard, AddressForm, AddressWording, CodeEntryCard, SentCodeView};
 use crate::factors::email::{self, EmailCodes};
 use crate::i18n::{Message, SLOT};
 use crate::ui::prelude::*;
-use crate::ui::{Destination, ReturnAddress};
+use crate::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 
 const PAGE: Page = Page::Clients;
 
@@ -25,6 +26,8 @@ pub fn routes() -> Routes {
         .page(PAGE, load_page)
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
+        .form::<Keep>(PAGE, &[field!(Keep.client)])
+        .with_summary(summarize_keep)
 }
 
 pub enum Stage {
@@ -41,7 +44,8 @@ pub enum Stage {
 pub struct KeyList {
     pub owner: EmailAddress,
     pub keys: Vec<OwnedClient>,
-    pub is_account: bool,
+    /// The account that is signed in.
+    pub account: Option<UserId>,
     pub needs_gateway: bool,
 }
 
@@ -52,6 +56,11 @@ async fn load_page() -> UiResult {
     if state.must_enrol {
         // The account page explains that a second factor is required first.
         return Ok(Reply::redirect(Page::Account));
+    }
+    if state.account().is_some() && !state.user().has_proved_address() {
+        let form = RefusedForm::for_page(PAGE, Vec::new());
+        let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
+        return Ok(Reply::redirect(handle_refusal(&request, form, step_up.into()).await?));
     }
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;
@@ -68,7 +77,7 @@ async fn load_page() -> UiResult {
     } else if let Some(owner) = owner {
         let keys = clients.list_owned(&owner).await?;
         let needs_gateway = clients.check_gateway_key("").is_err();
-        Stage::Keys(KeyList { owner, keys, is_account, needs_gateway })
+        Stage::Keys(KeyList { owner, keys, account: is_account.then_some(state.session.user), needs_gateway })
     } else {
         match state.address()? {
             Some(address) => {
@@ -98,6 +107,23 @@ async fn set_status(client: Input, status: Input) -> UiResult {
     Ok(Reply::redirect(PAGE))
 }
 
+#[server(prefix = "/forms", endpoint = "clients/keep", protocol = HtmlForm)]
+async fn keep(client: Input) -> UiResult {
+    let (request, clients) = context::<Clients>()?;
+    match clients.keep_owned(&request.context, client.text()).await {
+        Err(UseCaseError::Refused(ClientRefusal::UnknownApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
+        kept => kept?,
+    }
+    Ok(KeyOutcome::Kept.reply())
+}
+
+async fn summarize_keep(form: Keep) -> UiResult<ActionSummary> {
+    let (_, clients, owner) = owner_context().await?;
+    let key = clients.find_owned(&owner, form.client.text()).await?.key.to_string();
+    let summary = ActionSummary::new(t!("step-up-intro-keep-api-key"), t!("step-up-submit-keep-api-key"));
+    Ok(summary.detail(t!("clients-key"), abbreviate(&key)))
+}
+
 fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
     Some(match flash.get() {
         Some(KeyOutcome::Sent) => {
@@ -106,6 +132,7 @@ fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
         }
         Some(KeyOutcome::SecretSaved) => NoteView::done(message!("clients-secret-saved")),
         Some(KeyOutcome::Disabled) => NoteView::done(message!("clients-key-disabled")),
+        Some(KeyOutcome::Kept) => NoteView::done(message!("clients-key-kept")),
         Some(KeyOutcome::NotFound) => NoteView::info(message!("clients-key-gone")),
         None if flash.outcome() == Some(Outcome::AddressVerified) => {
             NoteView::done(message!("clients-address-verified"))
@@ -174,7 +201,7 @@ fn OtherAddress() -> impl IntoView {
     view! { <ButtonForm action={action::<email::UseAnotherAddress>(FORM_SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
 }
 
-fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
+fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let value = flash.echoed(field!(Activate.key)).unwrap_or_default().to_owned();
     let refused = has_invalid_fields(flash);
     // Highlight the most likely next action, if any, with the primary button style.
@@ -187,7 +214,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
     let rows = if keys.is_empty() {
         view! { <p class="quiet">{t!("clients-no-keys")}</p> }.into_any()
     } else {
-        let rows = keys.into_iter().map(|owned| view! { <KeyRow owned now /> }).collect_view();
+        let rows = keys.into_iter().map(|owned| view! { <KeyRow owned account now /> }).collect_view();
         view! { <Card class="rows"><ul>{rows}</ul></Card> }.into_any()
     };
     view! {
@@ -199,7 +226,7 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
             <div class="key-step">
                 <h2>{t!("clients-ask")}</h2>
                 <p class="quiet">{if needs_gateway { t!("clients-ask-elsewhere") } else { t!("clients-ask-text") }}</p>
-                <div class="actions">{form}{(!is_account).then(OtherAddress)}</div>
+                <div class="actions">{form}{account.is_none().then(OtherAddress)}</div>
             </div>
             <div class="aside key-step">
                 <h2>{t!("clients-activate")}</h2>
@@ -224,14 +251,34 @@ fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &Fl
     .into_any()
 }
 
+/// Says why a key is suspended, and offers to keep it if this account may.
+fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
+    let may_keep = account.is_some_and(|account| client.awaits_review_by(account));
+    let reason = match client.suspended_by {
+        _ if may_keep => t!("clients-suspended-review"),
+        Some(SuspensionCause::Report) => t!("clients-suspended-report"),
+        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion"),
+        None => t!("clients-suspended-disabled"),
+    };
+    let hidden = vec![(field!(Keep.client), client.id.to_string())];
+    let keep = may_keep.then(
+        || view! { <ButtonForm once=true action=Keep::PATH label=t!("clients-keep") kind=Kind::Outlined hidden /> },
+    );
+    view! { <p class="small">{reason}</p>{keep} }.into_any()
+}
+
 #[component]
-fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
+fn KeyRow(owned: OwnedClient, account: Option<UserId>, now: Timestamp) -> impl IntoView {
     let OwnedClient { client, usage, throttled_users: count } = owned;
     let key = client.key.to_string();
     let state = client.state();
     let is_unsaved = client.unsaved_secrets() > 0;
-    let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved;
+    let is_ended = matches!(state, ClientState::Disabled(_) | ClientState::Rotated);
+    let is_suspended = client.is_suspended() && !is_ended;
+    let suspension = is_suspended.then(|| suspension_notice(&client, account));
+    let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved && !is_suspended;
     let badge = match state {
+        _ if is_suspended => t!("clients-suspended"),
         _ if is_unsaved => t!("clients-unsaved"),
         ClientState::Waiting | ClientState::Active => t!("clients-active"),
         ClientState::Rotating => t!("clients-rotating"),
@@ -263,7 +310,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
             <ButtonForm action=SetStatus::PATH label=t!("clients-use-status", status = other) kind=Kind::Outlined hidden />
         }
     });
-    let disable = (!matches!(state, ClientState::Disabled(_) | ClientState::Rotated)).then(|| {
+    let disable = (!is_ended).then(|| {
         let href = format!("{}?client={}", Page::DisableClient, client.id);
         let described = t!("clients-disable-label", key = abbreviate(&key));
         view! { <p><ButtonLink label=t!("clients-disable") href kind=Kind::Danger described /></p> }
@@ -280,6 +327,7 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
                 <p class="quiet small">{users}", "{t!("clients-failure-count", count = usage.failures)}</p>
                 {throttled}
                 {unsaved}
+                {suspension}
                 <Disclosure summary><p class="key one-piece"><code>{key}</code></p>{status}{disable}</Disclosure>
             </div>
         </li>

@@ -1,7 +1,8 @@
 //! Test fixtures that render the API key pages in each state.
 
 use postern_core::model::{
-    Activation, AddressError, Client, NextAttempt, OutgoingRotation, Refusal, Secret, SendLimit, Timestamp, Usage,
+    Activation, AddressError, ChangeNumber, Client, Issuer, NextAttempt, OutgoingRotation, Refusal, Secret, SendLimit,
+    SuspensionCause, Timestamp, Usage,
 };
 
 use super::disable::{DisableBySecretPage, DisablePage, Step};
@@ -48,7 +49,24 @@ fn list() -> KeyList {
         row(Client { rotated: rotated(Some(at())), ..other_client("8") }, Some(-400_000), [0; 3], 0),
         row(Client { disabled_at: Some(in_secs(-600)), ..other_client("5") }, None, [0; 3], 0),
     ];
-    KeyList { owner: client(KEY).address, keys, is_account: false, needs_gateway: false }
+    KeyList { owner: client(KEY).address, keys, account: None, needs_gateway: false }
+}
+
+/// Returns an account's list with one API key for each reason of a suspension.
+fn suspended_list() -> KeyList {
+    let row = |digit: &str, account: u8, suspended_by: Option<SuspensionCause>| {
+        let issuer = Some(Issuer { account: [account; 16].into(), change: ChangeNumber::default() });
+        let is_owner_disabled = suspended_by.is_none();
+        let client = Client { is_owner_disabled, suspended_by, issuer, ..client(&KEY.replace('3', digit)) };
+        OwnedClient { client, usage: Usage::default(), throttled_users: 0 }
+    };
+    let keys = vec![
+        row("3", 1, Some(SuspensionCause::Report)),
+        row("4", 2, Some(SuspensionCause::Report)),
+        row("5", 2, Some(SuspensionCause::Deletion)),
+        row("6", 2, None),
+    ];
+    KeyList { keys, account: Some([1; 16].into()), ..list() }
 }
 
 fn sent_code_view(next: NextAttempt, refusal: Option<Refusal>) -> SentCodeView {
@@ -87,7 +105,9 @@ pub fn samples(samples: &mut Samples) {
         ("none", Outcome::AddressVerified.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
         ("some", no_flash(), full()),
-        ("account", no_flash(), Stage::Keys(KeyList { is_account: true, ..list() })),
+        ("account", no_flash(), Stage::Keys(KeyList { account: Some([1; 16].into()), ..list() })),
+        ("suspended", no_flash(), Stage::Keys(suspended_list())),
+        ("kept", FlashMessage::custom(&KeyOutcome::Kept), full()),
         ("by-gateway", no_flash(), Stage::Keys(KeyList { needs_gateway: true, ..list() })),
         ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), full()),
         ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), full()),

@@ -16,6 +16,7 @@ pub enum KeyOutcome {
     Sent,
     SecretSaved,
     Disabled,
+    Kept,
     NotFound,
 }
 
@@ -66,7 +67,7 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
         ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here")),
         ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
         ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
-        ClientRefusal::ConcurrentRotation => NoteView::refused(message!("clients-rotation-concurrent")),
+        ClientRefusal::KeyDisabled => NoteView::refused(message!("clients-key-disabled")),
         ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
         ClientRefusal::AddressHasAccount => NoteView::wait(message!("clients-owned-by-account")),
         ClientRefusal::AddressNotProved => NoteView::wait(message!("clients-not-verified")),

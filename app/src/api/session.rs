@@ -1,0 +1,24 @@
+//! Extracts the session for API handlers, and rejects a request without one with a problem document.
+
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+
+use super::problem::{Problem, ToProblem};
+use crate::session::{ActiveSession, NoSession, StartSession};
+
+impl<S: Sync> FromRequestParts<S> for ActiveSession {
+    type Rejection = Problem;
+
+    async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Problem> {
+        Ok(Self::of(request, StartSession::Never).await?)
+    }
+}
+
+impl ToProblem for NoSession {
+    fn to_problem(&self) -> Problem {
+        match self {
+            Self::Missing | Self::SignedOut => Problem::no_session(),
+            Self::Failed(error) => error.to_problem(),
+        }
+    }
+}

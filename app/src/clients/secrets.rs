@@ -1,0 +1,34 @@
+//! What is derived from an API secret: its verifier, and the keys of the client's users.
+
+use hkdf::Hkdf;
+use postern_core::model::{ApiSecret, Secret};
+use serde::{Deserialize, Serialize};
+use sha2::Sha256;
+
+/// Encryption and lookup keys derived from an API secret. Persisted only during a key rotation, wrapped with the other
+/// client's encryption key.
+#[derive(Serialize, Deserialize)]
+pub(super) struct DerivedKeys {
+    pub sealing: Secret<[u8; 32]>,
+    pub index: Secret<[u8; 32]>,
+}
+
+impl DerivedKeys {
+    pub fn new(secret: &ApiSecret) -> Self {
+        Self { sealing: derive(secret, b"sealing"), index: derive(secret, b"index") }
+    }
+}
+
+/// Returns the hash that is stored to verify a client's secret.
+pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
+    *derive(secret, b"verifier").expose()
+}
+
+/// HKDF-SHA-256 (RFC 5869). The secret has 256 random bits, so it needs no slow hash.
+fn derive(secret: &ApiSecret, info: &[u8]) -> Secret<[u8; 32]> {
+    let mut key = zeroize::Zeroizing::new([0; 32]);
+    if Hkdf::<Sha256>::new(Some(b"postern client v1"), secret.expose()).expand(info, key.as_mut()).is_err() {
+        unreachable!("32 bytes are within HKDF's bounds");
+    }
+    Secret::new(*key)
+}

@@ -1,0 +1,129 @@
+//! The store keys of API clients.
+//!
+//! A client and the list of an address's API keys are identity data, so they change in one commit with an account and
+//! the audit log. Everything that grows with a client's traffic is spread over the cluster. Its users and their
+//! credential index can be found and decrypted only with the API secret, so no upgrade can rename them.
+
+use postern_core::engine::{self, RecordKey};
+use postern_core::factor::{security_key, totp};
+use postern_core::model::{ApiKey, Client, ClientId, EmailAddress, FactorKind, Network, Timestamp, User};
+use postern_core::port::{IndexRange, Key, Order};
+use postern_core::seal::LookupKey;
+use serde::{Deserialize, Serialize};
+
+use super::secrets::DerivedKeys;
+
+/// The owner of the slot that holds all clients, and the name of their index.
+const CLIENTS: &str = "clients";
+const CLIENT: &str = "client";
+
+/// Name of the usage counter for failed verification attempts.
+pub(super) const FAILURES: &str = "usage/failures";
+
+/// The factor kind of an API client's user. Each user has exactly one.
+#[derive(Clone, Copy)]
+pub(super) enum UserKind {
+    Totp,
+    /// WebAuthn and U2F.
+    SecurityKeys,
+}
+
+impl UserKind {
+    pub const ALL: [Self; 2] = [Self::Totp, Self::SecurityKeys];
+
+    pub fn record_name(self, client: &Client) -> String {
+        match self {
+            Self::Totp => format!("totp/{}", client.id),
+            Self::SecurityKeys => format!("keys/{}", client.id),
+        }
+    }
+
+    /// Returns the name of the usage counter for enrolled users of this kind.
+    pub const fn counter(self) -> &'static str {
+        match self {
+            Self::Totp => "usage/totp",
+            Self::SecurityKeys => "usage/keys",
+        }
+    }
+
+    pub const fn factor(self) -> FactorKind {
+        match self {
+            Self::Totp => totp::KIND,
+            Self::SecurityKeys => security_key::KIND,
+        }
+    }
+}
+
+/// Returns the record name of the entries in a client's credential index.
+pub(super) fn credential_index(client: &Client) -> String {
+    format!("credential/{}", client.id)
+}
+
+/// An entry in a client's credential index.
+#[derive(Serialize, Deserialize)]
+pub(super) struct IndexEntry {
+    /// Hashed ID of the user who owns the credential.
+    pub slot: String,
+    pub reserved_at: Timestamp,
+}
+
+/// Returns the keyed hash that stands for an API key in the store.
+pub(super) fn api_key_hash(lookup: &LookupKey, api_key: &str) -> String {
+    lookup.name("api key", &api_key.trim().to_ascii_lowercase())
+}
+
+/// The client with this [hash](api_key_hash).
+pub(super) fn client(api_key_hash: &str) -> RecordKey<Client> {
+    RecordKey::ordered(Key::identity_slot(CLIENTS), CLIENT, api_key_hash)
+}
+
+/// A page of all clients, in the order of their hashes.
+pub(super) fn clients(after: Option<String>, limit: usize) -> IndexRange {
+    IndexRange { slot: Key::identity_slot(CLIENTS), index: CLIENT.to_owned(), order: Order::Ascending, after, limit }
+}
+
+/// The activated API keys of an address. A rotated client expires and leaves its entry behind, and its key can be
+/// imported for another address, so readers check the owner.
+pub(super) fn owned_keys(lookup: &LookupKey, owner: &EmailAddress) -> RecordKey<Vec<ApiKey>> {
+    RecordKey::new(Key::identity_slot(lookup.name("address", &owner.normalized())), "clients")
+}
+
+/// The rate limit window for the API keys that one network requests for a mailbox.
+pub(super) fn key_requests(lookup: &LookupKey, address: &EmailAddress, network: Network) -> Key {
+    Key::new(lookup.name("address and network", &format!("{} {network}", address.without_subaddress())), "key-pause")
+}
+
+/// A client's counter of users or of [failures](FAILURES).
+pub(super) fn usage(api_key_hash: &str, counter: &str) -> Key {
+    Key::new(api_key_hash, counter)
+}
+
+/// The log of a client's users with a long back-off. Each entry is the slot of a user.
+pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
+    RecordKey::new(api_key_hash, "backoff")
+}
+
+/// A user of a client. `slot` is the user's id, hashed with the client's index key.
+pub(super) fn user(client: &Client, kind: UserKind, slot: &str) -> RecordKey<User> {
+    RecordKey::new(slot, kind.record_name(client))
+}
+
+/// The counter of a user's failed attempts.
+pub(super) fn attempts(kind: UserKind, slot: &str) -> Key {
+    engine::attempts_key(&Key::new(slot, ""), &kind.factor())
+}
+
+/// The user who has a security key. `index` is the client's index key.
+pub(super) fn credential(client: &Client, index: &LookupKey, qualified_id: &str) -> RecordKey<IndexEntry> {
+    RecordKey::new(index.name("credential", qualified_id), credential_index(client))
+}
+
+/// A user or an index entry that a scan for `name` has found in `slot`.
+pub(super) fn scanned(slot: &str, name: &str) -> Key {
+    Key::new(slot, name)
+}
+
+/// The associated data of the keys of `other`, which `client` keeps in its record during their rotation.
+pub(super) fn wrapped_keys(client: ClientId, other: ClientId) -> RecordKey<DerivedKeys> {
+    RecordKey::new(client, format_args!("rotation/{other}"))
+}
