@@ -31,7 +31,7 @@ pub async fn deliver(queue: LogoutQueue) {
                 Err(DeliveryFailure { reason: format!("{:#}", anyhow::Error::from(error)), is_permanent: false })
             }
         };
-        best_effort("back-channel logout", queue.complete(logout, delivery).await);
+        best_effort("back-channel logout", queue.record_attempt(logout, delivery).await);
     });
     deliveries.await;
 }

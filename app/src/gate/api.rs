@@ -262,7 +262,7 @@ impl ForwardAuth {
             }
             GateRefusal::Session(Shortfall::Account) => format!("This request needs one of these groups: {groups}."),
             GateRefusal::Session(Shortfall::Mailbox) => {
-                "The account's email address must be verified again. Reload the page to verify it.".to_owned()
+                "The account's email address must be verified. Reload the page to verify it.".to_owned()
             }
             GateRefusal::Session(Shortfall::Level(level)) => {
                 format!("This request needs level {level}. Reload the page to verify another factor.")
@@ -407,7 +407,7 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
             "This request needs a factor that was verified recently. No app password can replace that.".to_owned()
         }
         GateRefusal::Session(Shortfall::Mailbox) => {
-            "The account's email address must be verified again. Open the application in a browser.".to_owned()
+            "The account's email address must be verified. Open the application in a browser.".to_owned()
         }
         GateRefusal::SecondFactorNeeded => "The account needs a second factor first.".to_owned(),
         GateRefusal::SignIn(_) | GateRefusal::Unmatched(_) | GateRefusal::Session(Shortfall::Account) => {

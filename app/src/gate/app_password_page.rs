@@ -17,7 +17,7 @@ const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
     let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lifetime)];
-    Routes::new().page(PAGE, load_page).form::<Create>(PAGE, &echoed).with_summary(summarize)
+    Routes::new().account_page(PAGE, load_page).form::<Create>(PAGE, &echoed).with_summary(summarize)
 }
 
 async fn load_page() -> UiResult {

@@ -7,15 +7,15 @@ use super::error::AppPasswordRefusal;
 use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
-use crate::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, keys, log};
+use crate::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, log, tables};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, LastUse, Membership, Refusal, Secret, Session, SessionContext, SessionHandle,
-    SessionKind, User,
+    AppPassword, AppPasswordValue, EmailAddress, GroupName, LastUse, Membership, Network, Refusal, Secret, Session,
+    SessionContext, SessionHandle, SessionKind, User,
 };
-use postern_core::port::{Count, Expect, SideEffects};
+use postern_core::port::{Count, Expect, Revision};
 use postern_core::rules::gate::{Access, HostPattern, Requirement};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
@@ -102,24 +102,24 @@ impl Gate {
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(context.session.user, entropy.id(), entropy.id());
         self.users
-            .update(context, |user, tx| {
+            .update(context, |user, effects| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.users.authorize(AccountAction::CreateAppPassword(level), context, user, tx.now)?;
+                self.users.authorize(AccountAction::CreateAppPassword(level), context, user, effects.now)?;
                 let address = address_of(user)?.ok_or(Refusal::NoSession)?;
                 let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
-                    passwords.retain(|password| password.is_live(tx.now));
+                    passwords.retain(|password| password.is_live(effects.now));
                 }
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     return Err(Refusal::TooManyAppPasswords.into());
                 }
-                let mut password = AppPassword::new(&value, name.clone(), tx.now);
+                let mut password = AppPassword::new(&value, name.clone(), effects.now);
                 password.levels.clone_from(&levels);
                 password.created_by = Some(Membership { address, groups: account.groups.clone() });
-                password.expires_at = access.ttl.map(|ttl| tx.now + ttl);
+                password.expires_at = access.ttl.map(|ttl| effects.now + ttl);
                 passwords.push(password);
-                tx.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
+                effects.record(user, context, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
             .await?;
         log(context, &EMAIL, AuthEvent::AppPasswordCreated);
@@ -179,40 +179,31 @@ impl Gate {
         requirements: &[&Requirement],
     ) -> Result<Option<SessionState>, InternalError> {
         let now = self.backend.now();
-        let Some((mut user, revision)) = self.users.repository.load(value.user, now).await? else {
+        let Some((user, revision)) = self.repository.load(value.user, now).await? else {
             return Ok(None);
         };
-        let Some(address) = address_of(&user)? else { return Ok(None) };
-        let Some(account) = &mut user.account else { return Ok(None) };
-        let found = account.app_passwords.iter_mut().find(|password| password.matches(value) && password.is_live(now));
+        let Some(account) = &user.account else { return Ok(None) };
+        let found = account.app_passwords.iter().find(|password| password.matches(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
-        let owner = Membership { address, groups: account.groups.clone() };
-        let creator = password.created_by.get_or_insert_with(|| owner.clone());
-        let admits = |Membership { address, groups }: &Membership| {
-            let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, groups));
-            rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
-        };
         // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
-        if matches!(pattern, HostPattern::Wildcard(_)) && admits(&owner) && !admits(creator) {
-            return Ok(None);
+        if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
+            let admits = |address: &EmailAddress, groups: &[GroupName]| {
+                let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, groups));
+                rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
+            };
+            if !admits(&creator.address, &creator.groups)
+                && address_of(&user)?.is_some_and(|address| admits(&address, &account.groups))
+            {
+                return Ok(None);
+            }
         }
         let level = Level::for_app_password(level);
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
-            password.last_use = Some(LastUse { at: now, network: request.network.to_string() });
             // After a conflict or on a full disk, a later request updates the time.
-            let written = async {
-                let key = keys::user(value.user);
-                let expires_at = self.users.repository.account_expiry(&user, now);
-                // This write extends the account's TTL, so its index entries must be renewed too.
-                if expires_at.is_some() && last.map(epoch_day) != Some(epoch_day(now)) {
-                    self.users.index.renew_entries(value.user, &user, now).await?;
-                }
-                let expect = Expect::Revision(revision);
-                self.backend.records.write(&key, expect, &user, expires_at, SideEffects::default(), now).await
-            };
-            self.backend.check_last_use_write(written.await)?;
+            let written = Box::pin(self.record_last_use(value, user.clone(), revision, request.network)).await;
+            self.backend.check_last_use_write(written)?;
         }
         // This synthetic session has no verification history, so it never satisfies a `max_age` rule.
         let session = Session {
@@ -227,6 +218,26 @@ impl Gate {
         let must_enrol = self.users.lacks_second_factor(&user);
         let timeouts = self.backend.settings.session_timeouts;
         Ok(Some(SessionState { session, now, level, must_enrol, timeouts, user }))
+    }
+
+    /// Records the use of an app password in an account that was loaded at `revision`, without loading it again.
+    async fn record_last_use(
+        &self,
+        value: &AppPasswordValue,
+        mut user: User,
+        revision: Revision,
+        network: Network,
+    ) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        let (Some(address), Some(account)) = (address_of(&user)?, &mut user.account) else { return Ok(()) };
+        if let Some(password) = account.app_passwords.iter_mut().find(|password| password.id == value.id) {
+            password.last_use = Some(LastUse { at: tx.now, network: network.to_string() });
+            password.created_by.get_or_insert_with(|| Membership { address, groups: account.groups.clone() });
+        }
+        tx.expect(&tables::user(value.user), Expect::Revision(revision));
+        let edit = self.users.edit_of(value.user, user, tx.now);
+        self.users.save_last_use(&mut tx, edit).await?;
+        tx.commit().await.map(drop)
     }
 }
 

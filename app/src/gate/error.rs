@@ -52,7 +52,7 @@ impl GateRefusal {
             Self::Unmatched(Unmatched::AmbiguousPath) => "ambiguous path",
             Self::SignIn(_) => "not signed in",
             Self::Session(Shortfall::Account) => "not allowed",
-            Self::Session(Shortfall::Mailbox) => "mailbox proof too old",
+            Self::Session(Shortfall::Mailbox) => "mailbox not verified",
             Self::Session(Shortfall::Level(_)) => "level too low",
             Self::Session(Shortfall::Fresh(_)) => "factor too old",
             Self::SecondFactorNeeded => "second factor needed",

@@ -1,7 +1,7 @@
 //! Explains what the access rules mean for an account, without a session.
 
 use postern_core::assurance;
-use postern_core::model::{FactorStrength, User};
+use postern_core::model::{FactorStrength, Timestamp, User};
 use postern_core::rules::gate::{HostPattern, Member, Method, Requirement, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,8 @@ pub enum AccessVerdict {
     NotListed { groups: Vec<String> },
     /// The rule needs a level that the account's factors do not reach.
     LevelTooLow { level: u8, reachable: u8 },
-    /// The rule lists the account's email domain, and no email code was verified for 90 days. The gate asks for one.
+    /// The account has not proved its address, or the rule lists its email domain and no email code was verified for 90
+    /// days. The gate asks for one.
     MailboxNotVerified,
 }
 
@@ -75,7 +76,9 @@ impl Gate {
             Ok(None) => return AccessVerdict::Public,
             Err(_) => return AccessVerdict::NoRule,
         };
-        let verdicts = requirements.into_iter().map(|requirement| explain_requirement(&self.users, user, requirement));
+        let now = self.backend.now();
+        let verdicts =
+            requirements.into_iter().map(|requirement| explain_requirement(&self.users, user, requirement, now));
         verdicts.min_by_key(|verdict| (verdict.is_entitled(), verdict.is_allowed())).unwrap_or(AccessVerdict::NoRule)
     }
 
@@ -102,7 +105,12 @@ impl Gate {
 }
 
 /// Evaluates a requirement for an account that signs in with its strongest factor.
-pub(crate) fn explain_requirement(users: &Users, user: &User, requirement: &Requirement) -> AccessVerdict {
+pub(crate) fn explain_requirement(
+    users: &Users,
+    user: &User,
+    requirement: &Requirement,
+    now: Timestamp,
+) -> AccessVerdict {
     let (Some(account), Ok(Some(address)), false) = (&user.account, address_of(user), user.is_disabled()) else {
         return AccessVerdict::Disabled;
     };
@@ -118,7 +126,7 @@ pub(crate) fn explain_requirement(users: &Users, user: &User, requirement: &Requ
     let reachable = [FactorStrength::Key, FactorStrength::Code].into_iter().find(is_usable).unwrap_or_default().level();
     // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
     let rule = Requirement { level: rule.level.max(lowest.level()), max_age: None, ..rule.clone() };
-    match check_account(&rule, user, Level::for_app_password(reachable), &[], users.backend.now()) {
+    match check_account(&rule, user, Level::for_app_password(reachable), &[], now) {
         Ok(_) => AccessVerdict::Allowed { level: rule.level },
         Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox))) => AccessVerdict::MailboxNotVerified,
         Err(_) => AccessVerdict::LevelTooLow { level: rule.level, reachable },

@@ -8,6 +8,8 @@ mod error;
 mod explain;
 mod page;
 mod service;
+mod tables;
+mod token_service;
 mod tokens;
 
 #[cfg(test)]

@@ -13,10 +13,11 @@ use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
 
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
-use super::tokens::{Pass, PassCookie, Tokens};
+use super::token_service::Tokens;
+use super::tokens::{Pass, PassCookie};
 use crate::audit::ActorKind;
 use crate::backend::Backend;
-use crate::users::{ApplicationAccess, SessionState, Users, address_of};
+use crate::users::{ApplicationAccess, SessionState, UserRepository, Users, address_of};
 
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
@@ -41,6 +42,7 @@ pub enum RemoteUser {
 pub struct Gate {
     pub(super) backend: Arc<Backend>,
     pub(super) users: Arc<Users>,
+    pub(super) repository: UserRepository,
     settings: Arc<RwLock<Arc<GateSettings>>>,
     portal_host: Arc<str>,
     pub(super) tokens: Arc<Tokens>,
@@ -97,15 +99,15 @@ pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requi
 }
 
 impl Gate {
-    pub fn new(users: Users, settings: GateSettings) -> Self {
-        let origin = format!("{}/", users.backend.settings.origin).parse::<Target>();
+    pub fn new(backend: Arc<Backend>, users: Users, repository: UserRepository, settings: GateSettings) -> Self {
+        let origin = format!("{}/", backend.settings.origin).parse::<Target>();
         let portal_host = origin.map_or_else(|_| Arc::from(""), |origin| origin.host().into());
-        let backend = Arc::clone(&users.backend);
         let settings = Arc::new(RwLock::new(Arc::new(settings)));
         Self {
             tokens: Arc::new(Tokens::new(Arc::clone(&backend))),
             backend,
             users: Arc::new(users),
+            repository,
             settings,
             portal_host,
         }
@@ -264,10 +266,11 @@ pub(crate) fn check_account(
 ) -> Result<EmailAddress> {
     let account = user.account.as_ref().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
     let address = address_of(user)?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
     let session = SessionProofs {
         address: &address,
         groups: &account.groups,
-        mailbox_verified_at: user.find_by_kind(&email_code::KIND).and_then(|email| email.last_used_at),
+        mailbox_verified_at: email.and_then(|email| email.last_used_at),
         has_second_factor: assurance::requires_second_factor(user),
         level,
         proofs,

@@ -6,7 +6,7 @@ use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 use url::{Host, Url};
 
-use super::keys::Algorithm;
+use super::algorithm::Algorithm;
 use super::token::Hash;
 use crate::users::checked_name;
 

@@ -54,22 +54,22 @@ impl Provider {
         Ok(request)
     }
 
-    /// Issues an authorization code if the session meets what the application and its request demand. `requested_at` is
-    /// when the request first arrived.
+    /// Issues an authorization code if the session meets what the application and its request demand. `state` is that of
+    /// the session, and `requested_at` is when the request first arrived.
     ///
     /// # Errors
     /// The [`GateRefusal`] that says what the session lacks.
     pub async fn authorize(
         &self,
         context: &SessionContext,
+        state: &SessionState,
         application: &Application,
         request: &AuthorizationRequest,
         requested_at: Timestamp,
     ) -> gate::Result<Secret<String>> {
         let signed_out =
             |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
-        let state = self.users.load_session_state(context).await.map_err(signed_out)?;
-        let authentication = authenticate(&state, &application.settings.requirement, request, requested_at)?;
+        let authentication = authenticate(state, &application.settings.requirement, request, requested_at)?;
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
@@ -96,7 +96,7 @@ impl Provider {
             scopes,
         };
         self.record_grant(context, application, grant.expires_at).await.map_err(signed_out)?;
-        self.grants.update(session.user, |grants, _| grants.push(grant.clone())).await?;
+        self.grants.update(session.user, |grants| grants.push(grant.clone())).await?;
         Ok(code.to_text(&self.backend.lookup))
     }
 
@@ -113,12 +113,12 @@ impl Provider {
         application: &Application,
         expires_at: Timestamp,
     ) -> postern_core::engine::Result<()> {
-        let recorded = self.users.update(context, |user, tx| {
+        let recorded = self.users.update(context, |user, effects| {
             let Some(origin) = user.session_origin_mut(context.session.handle) else { return Ok(()) };
             origin.grants_until = origin.grants_until.max(Some(expires_at));
             if origin.opened.insert(&application.audit_name()) {
                 let event = self.users.session_event(Action::ApplicationOpened, user, context);
-                tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
+                effects.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             }
             Ok(())
         });

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use percent_encoding::percent_decode_str;
+use postern_core::engine::Transaction;
 use postern_core::model::{Network, Secret, Timestamp, User};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -16,10 +17,12 @@ use super::error::ErrorCode::{
 };
 use super::error::{OAuthError, Result};
 use super::grant::{AccessToken, Exchange, Grant, REFRESH_GRACE, TOKEN_LIFETIME};
+use super::grants::Grants;
 use super::keys::{JwtType, KeyRing};
 use super::provider::Provider;
 use super::request::Parameters;
 use super::token::{Hash, Token, TokenKind};
+use crate::audit::{Action, Actor, AuditEvent};
 
 /// The lengths of a PKCE verifier (RFC 7636 §4.1).
 const VERIFIER_LEN: std::ops::RangeInclusive<usize> = 43..=128;
@@ -123,33 +126,49 @@ impl Provider {
     /// Fails if the client is not authenticated, or the code or token is invalid, used, revoked or another client's.
     pub async fn issue_tokens(&self, client: ClientCredentials<'_>) -> Result<TokenResponse> {
         let application = self.authenticate_client(client).await?;
-        self.record_if_refused(&application, client.network, self.exchange(&application, client.form).await).await
+        self.record_if_refused(&application, client.network, self.exchange(&application, client).await).await
     }
 
-    async fn exchange(&self, application: &Application, form: &Parameters) -> Result<TokenResponse> {
-        let (presented, kind, text) = Presented::parse(form)?;
+    async fn exchange(&self, application: &Application, client: ClientCredentials<'_>) -> Result<TokenResponse> {
+        let (presented, kind, text) = Presented::parse(client.form)?;
         let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
         // Loaded first, so that a failure uses nothing up.
         let keys = self.keys.load().await?;
         let now = self.backend.now();
-        let exchanged = self.grants.update(token.user, |grants, user| -> Result<(Grant, User), OAuthError> {
+        let mut tx = Transaction::new(&self.backend.records, now);
+        loop {
+            let mut grants = Grants::get(&mut tx, token.user).await?;
+            let user = self.repository.load_or_default(token.user, now).await?;
             let index =
                 grants.iter().position(|grant| grant.id == token.grant && grant.client_id == application.client_id);
-            let index = index.filter(|index| grants[*index].is_valid(user, application, &self.backend.settings, now));
+            let index = index.filter(|index| grants[*index].is_valid(&user, application, &self.backend.settings, now));
             let index = index.ok_or_else(invalid)?;
-            match presented.decide(token.hash(), &grants[index], application, now)? {
-                Decision::Issue(scopes) => self.replace_tokens(&mut grants[index], &token, scopes, now),
+            let mut grant = grants[index].clone();
+            let decision = presented.decide(token.hash(), &grant, application, now)?;
+            let is_replay = matches!(decision, Decision::Replay);
+            match decision {
+                Decision::Issue(scopes) => self.replace_tokens(&mut grant, &token, scopes, now),
                 Decision::Repeat => {}
-                Decision::Replay => {
-                    grants[index].revoke_tokens();
-                    return Err(InvalidGrant.because("the code or token was used before; its grant is revoked"));
+                Decision::Replay => grant.revoke_tokens(),
+            }
+            if grant != grants[index] {
+                grants[index].clone_from(&grant);
+                self.grants.put(&mut tx, token.user, grants).await?;
+                if is_replay && kind == TokenKind::Refresh {
+                    let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
+                    let event = AuditEvent { application: Some(application.audit_name()), ..event };
+                    self.audit.stage(&mut tx, event.about(token.user, &user))?;
+                }
+                if !tx.commit().await? {
+                    continue;
                 }
             }
-            Ok((grants[index].clone(), user.clone()))
-        });
-        let (grant, user) = exchanged.await??;
-        self.token_response(&keys, application, &token, &grant, &user)?.ok_or_else(|| invalid().into())
+            if is_replay {
+                return Err(InvalidGrant.because("the code or token was used before; its grant is revoked").into());
+            }
+            return self.token_response(&keys, application, &token, &grant, &user)?.ok_or_else(|| invalid().into());
+        }
     }
 
     fn replace_tokens(&self, grant: &mut Grant, presented: &Token, scopes: Scopes, now: Timestamp) {
@@ -235,7 +254,7 @@ impl Provider {
         let text = client.form.required("token")?;
         let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
-        let revoked = self.grants.update(token.user, |grants, _| {
+        let revoked = self.grants.update(token.user, |grants| {
             for grant in grants.iter_mut().filter(|it| it.id == token.grant && it.client_id == application.client_id) {
                 match token.kind {
                     TokenKind::Refresh => grant.revoke_tokens(),

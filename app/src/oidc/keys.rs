@@ -7,9 +7,9 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use data_encoding::{BASE64URL_NOPAD, HEXLOWER};
-use postern_core::engine::InternalError;
-use postern_core::model::{Network, Secret, Timestamp, secret};
-use postern_core::port::{Expect, Key, SideEffects, WorkOrder, WorkPriority};
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{Network, Timestamp};
+use postern_core::port::{Expect, WorkOrder, WorkPriority};
 use ring::rand::SystemRandom;
 use ring::rsa::PublicKeyComponents;
 use ring::signature::{self, EcdsaKeyPair, KeyPair as _, RsaKeyPair, UnparsedPublicKey};
@@ -18,8 +18,9 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::algorithm::Algorithm;
 use super::grant::OFFLINE_LIFETIME;
-use super::registry::SLOT;
+use super::tables::{self, StoredKeys};
 use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
 
@@ -27,28 +28,6 @@ const RSA_BITS: usize = 2048;
 
 /// How long new keys are published before they sign, so that applications have fetched them by then.
 const PUBLICATION_PERIOD: Duration = Duration::from_hours(24);
-
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Algorithm {
-    #[default]
-    Rs256,
-    Es256,
-}
-
-impl Algorithm {
-    pub const ALL: [Self; 2] = [Self::Rs256, Self::Es256];
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Rs256 => "RS256",
-            Self::Es256 => "ES256",
-        }
-    }
-
-    pub(super) fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|algorithm| algorithm.name().eq_ignore_ascii_case(name))
-    }
-}
 
 /// The `typ` of a token, which keeps one kind from being taken for the other (RFC 8725 §3.11).
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,17 +43,6 @@ struct Header {
     alg: String,
     kid: String,
     typ: JwtType,
-}
-
-/// One key for each algorithm, as PKCS#8.
-#[derive(Clone, Serialize, Deserialize)]
-struct StoredKeys {
-    id: String,
-    signs_from: Timestamp,
-    #[serde(with = "secret::bytes")]
-    rsa: Secret<Vec<u8>>,
-    #[serde(with = "secret::bytes")]
-    ecdsa: Secret<Vec<u8>>,
 }
 
 struct KeyPairs {
@@ -219,16 +187,17 @@ impl SigningKeys {
             let now = self.backend.now();
             let keys = vec![self.generate(now).await?];
             // If another instance was faster, its keys are used.
-            records.write(&key(), Expect::Absent, &keys, None, SideEffects::default(), now).await?;
+            records.write(&tables::signing_keys(), Expect::Absent, &keys, None, now).await?;
         }
         self.load_existing().await?.ok_or(InternalError::Contended)
     }
 
     async fn load_existing(&self) -> Result<Option<Arc<KeyRing>>, InternalError> {
-        let Some(record) = self.backend.store.load(&key(), self.backend.now()).await? else { return Ok(None) };
+        let key = tables::signing_keys();
+        let Some(record) = self.backend.store.load(&key, self.backend.now()).await? else { return Ok(None) };
         let mut cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
         if cache.as_ref().is_none_or(|(ciphertext, _)| *ciphertext != record.value) {
-            let stored: Vec<StoredKeys> = self.backend.records.open(&key(), &record.value)?;
+            let stored = self.backend.records.open(&key, &record.value)?;
             let parsed = stored.iter().enumerate().map(|(index, keys)| KeyPairs::parse(keys, stored.get(index + 1)));
             let ring = parsed.collect::<Option<Vec<_>>>().filter(|ring| !ring.is_empty());
             *cache = Some((record.value, Arc::new(KeyRing(ring.ok_or(InternalError::SigningKey)?))));
@@ -244,20 +213,13 @@ impl SigningKeys {
         audit: &AuditLog,
         event: AuditEvent,
     ) -> Result<Timestamp, InternalError> {
-        let key = key();
+        let key = tables::signing_keys();
         let now = self.backend.now();
         let new = self.generate(now).await?;
-        if drop_old {
-            // Reads nothing, so that it also replaces a corrupt record.
-            let mut effects = SideEffects::default();
-            let staged = audit.stage(SLOT, [event], &mut effects)?;
-            self.backend.records.write(&key, Expect::Anything, &vec![new], None, effects, now).await?;
-            audit.commit(staged);
-            return Ok(now);
-        }
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = Transaction::new(&self.backend.records, now);
         loop {
-            let mut ring: Vec<StoredKeys> = update.load().await?.unwrap_or_default();
+            // With `drop_old` nothing is read, so that a corrupt record is replaced too.
+            let mut ring = if drop_old { Vec::new() } else { tx.get(&key).await?.unwrap_or_default() };
             if let Some(waiting) = ring.iter().skip(1).find(|keys| now < keys.signs_from) {
                 return Ok(waiting.signs_from);
             }
@@ -265,7 +227,9 @@ impl SigningKeys {
             ring.drain(..withdrawn);
             let signs_from = if ring.is_empty() { now } else { now + PUBLICATION_PERIOD };
             ring.push(StoredKeys { signs_from, ..new.clone() });
-            if audit.write(&update, &ring, None, Some(event.clone())).await? {
+            tx.put(&key, &ring, None)?;
+            audit.stage(&mut tx, event.clone())?;
+            if tx.commit().await? {
                 return Ok(signs_from);
             }
         }
@@ -283,8 +247,4 @@ impl SigningKeys {
         let order = WorkOrder::new(WorkPriority::Creation, Network::LOCAL);
         self.backend.blocking_pool.execute(order, generate).await?.ok_or(InternalError::SigningKey)
     }
-}
-
-fn key() -> Key {
-    Key::new(SLOT, "oidc-keys")
 }

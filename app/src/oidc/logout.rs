@@ -4,17 +4,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::InternalError;
-use postern_core::model::{Network, UserId};
-use postern_core::port::{JobId, Key, Lane, NewJob};
-use serde::{Deserialize, Serialize};
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::Network;
+use postern_core::port::{JobId, Lane, NewJob};
 use serde_json::json;
 use tokio::sync::Notify;
 
 use super::application::Application;
 use super::error::ErrorCode;
 use super::keys::{JwtType, SigningKeys};
-use super::registry::{Registry, SLOT};
+use super::registry::Registry;
+use super::tables::{self, LogoutJob};
 use crate::backend::Backend;
 
 const EVENT: &str = "http://schemas.openid.net/event/backchannel-logout";
@@ -25,13 +25,6 @@ const JOB_LIFETIME: Duration = Duration::from_hours(24);
 /// How long a job is hidden from other instances. Longer than an attempt.
 const LEASE: Duration = Duration::from_secs(30);
 const MAX_BACKOFF: Duration = Duration::from_mins(10);
-
-#[derive(Serialize, Deserialize)]
-struct Job {
-    client_id: String,
-    account: UserId,
-    sid: String,
-}
 
 /// A logout that is due.
 #[derive(Debug)]
@@ -67,14 +60,13 @@ impl LogoutQueue {
         Self { backend, registry, keys, queued: Arc::default() }
     }
 
-    pub(super) async fn enqueue(&self, client_id: &str, account: UserId, sid: String) -> Result<(), InternalError> {
-        let value = self.backend.records.seal(&key(), &Job { client_id: client_id.to_owned(), account, sid })?;
-        let now = self.backend.now();
-        self.backend
-            .store
-            .enqueue(NewJob { lane: Lane::Logout, value, due: now, expires_at: now + JOB_LIFETIME }, now)
-            .await?;
-        self.queued.notify_one();
+    /// Adds a logout to a transaction.
+    pub(super) fn enqueue(&self, tx: &mut Transaction<'_>, job: &LogoutJob) -> Result<(), InternalError> {
+        let value = self.backend.records.seal(&tables::logout_job(), job)?;
+        let now = tx.now;
+        tx.enqueue(NewJob { lane: Lane::Logout, value, due: now, expires_at: now + JOB_LIFETIME });
+        let queued = Arc::clone(&self.queued);
+        tx.after_commit(async move { queued.notify_one() });
         Ok(())
     }
 
@@ -83,7 +75,7 @@ impl LogoutQueue {
         self.queued.notified().await;
     }
 
-    /// Leases the next logout that is due. Pass the result of its delivery to [`Self::complete`].
+    /// Leases the next logout that is due. Pass the result of its delivery to [`Self::record_attempt`].
     ///
     /// # Errors
     /// Fails if the store is unavailable.
@@ -91,8 +83,8 @@ impl LogoutQueue {
         let store = &self.backend.store;
         let now = self.backend.now();
         while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
-            let job =
-                InternalError::skip_unreadable(self.backend.records.open::<Job>(&key(), &leased.value).map(Some))?;
+            let job = self.backend.records.open(&tables::logout_job(), &leased.value);
+            let job = InternalError::skip_unreadable(job.map(Some))?;
             if let Some(job) = job
                 && let Some(application) = self.registry.find(&job.client_id).await?
                 && let Some(uri) = application.settings.backchannel_logout_uri.clone()
@@ -120,7 +112,11 @@ impl LogoutQueue {
     ///
     /// # Errors
     /// Fails if the store is unavailable. The logout is then sent again.
-    pub async fn complete(&self, logout: Logout, delivery: Result<(), DeliveryFailure>) -> Result<(), InternalError> {
+    pub async fn record_attempt(
+        &self,
+        logout: Logout,
+        delivery: Result<(), DeliveryFailure>,
+    ) -> Result<(), InternalError> {
         if let Err(failure) = &delivery
             && (logout.attempt == 1 || failure.is_permanent)
         {
@@ -137,8 +133,4 @@ impl LogoutQueue {
         let backoff = Duration::from_secs(2_u64.saturating_pow(logout.attempt)).min(MAX_BACKOFF);
         Ok(self.backend.store.postpone(logout.job, self.backend.now() + backoff).await?)
     }
-}
-
-fn key() -> Key {
-    Key::new(SLOT, "oidc-logout")
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use http::HeaderName;
 use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{Network, SessionContext};
 
@@ -83,8 +82,7 @@ async fn sign_out(
         }
         _ => Reply::done(Outcome::SignedOut, Page::SignIn),
     };
-    // Like the portal's own sign-out, this removes the offline copies of vaults.
-    Ok(if was_signed_in { reply.header(HeaderName::from_static("clear-site-data"), "\"storage\"") } else { reply })
+    Ok(if was_signed_in { reply.signed_out() } else { reply })
 }
 
 impl Provider {
@@ -130,21 +128,20 @@ impl Provider {
         context: &SessionContext,
     ) -> Result<(), InternalError> {
         let id = hint.sub;
-        let user = self.users.repository.load_or_default(hint.sub, self.backend.now()).await?;
+        let user = self.repository.load_or_default(hint.sub, self.backend.now()).await?;
         let Some(handle) = Grant::session_of(&hint.sid, &user) else { return Ok(()) };
         let Some(origin) = user.session_origin(handle) else { return Ok(()) };
         if !origin.device.is_some_and(|device| context.browser.devices.contains(&device)) {
             let is_named = |grant: &&mut Grant| grant.session == handle && grant.client_id == application.client_id;
             return self
                 .grants
-                .update(id, |grants, _| grants.iter_mut().filter(is_named).for_each(Grant::revoke_tokens))
+                .update(id, |grants| grants.iter_mut().filter(is_named).for_each(Grant::revoke_tokens))
                 .await;
         }
-        let ended = self.users.update_account(id, |user, tx| {
+        let ended = self.users.update_account(id, |user, effects| {
             user.sessions.retain(|session| session.handle != handle);
-            let event =
-                self.users.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(context.network)).about(id, user);
-            tx.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
+            let event = self.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(context.network)).about(id, user);
+            effects.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
             Ok(())
         });
         match ended.await {

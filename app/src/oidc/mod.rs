@@ -5,11 +5,13 @@
 //! | `application`, `registry` | the applications, and their last refusals |
 //! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
 //! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
-//! | `exchange`, `claims`, `keys` | the token, userinfo and revocation use cases; ID tokens and their signatures |
+//! | `exchange`, `claims`, `keys`, `algorithm` | the token, userinfo and revocation use cases; ID tokens and their signatures |
 //! | `logout`, `logout_page` | back-channel and RP-initiated logout |
 //! | `page`, `api` | the endpoints for browsers and for programs |
-//! | `sample` | the demo's sample application |
+//! | `sample`, `sample_client` | the demo's sample application |
+//! | `tables` | what is stored |
 
+mod algorithm;
 mod api;
 mod application;
 mod authorization;
@@ -27,18 +29,20 @@ mod provider;
 mod registry;
 mod request;
 mod sample;
+mod sample_client;
+pub(crate) mod tables;
 mod token;
 
+pub use algorithm::Algorithm;
 pub use application::{Application, ApplicationFields, ApplicationSettings, InvalidField, Source};
 pub use claims::{Claims, Scope};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
-pub use keys::Algorithm;
 pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use provider::Provider;
-pub use registry::RefusedRequest;
-pub(crate) use registry::{MAX_APPLICATIONS, Registry};
+pub(crate) use registry::MAX_APPLICATIONS;
 pub use request::{AuthorizationRequest, Callback, Parameters};
+pub use tables::RefusedRequest;
 
 use crate::ui::Routes;
 

@@ -18,7 +18,7 @@ use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
 use crate::api::media_type;
-use crate::gate::{self, GateRefusal, RefusalPage, RefusedUser};
+use crate::gate::{self, GateRefusal, PassState, RefusalPage, RefusedUser};
 use crate::i18n::support_contact;
 use crate::ui::path::MAX_URL_LEN;
 use crate::ui::prelude::*;
@@ -117,7 +117,13 @@ impl Flow<'_> {
                 self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
             );
         }
-        let refusal = match self.provider.authorize(context, self.application, authorization, self.requested_at).await {
+        let authorized = if context.is_signed_in() {
+            let state = self.request.state().await?;
+            self.provider.authorize(context, &state, self.application, authorization, self.requested_at).await
+        } else {
+            Err(GateRefusal::SignIn(PassState::Invalid).into())
+        };
+        let refusal = match authorized {
             Ok(code) => return Ok(self.respond(Ok(code))),
             Err(gate::UseCaseError::Refused(refusal)) => refusal,
             Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),

@@ -7,24 +7,27 @@ use postern_core::model::{Network, Timestamp, User, UserId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::algorithm::Algorithm;
 use super::application::Application;
 use super::claims::{self, Claims, Scope, acr};
 use super::error::{Result, UseCaseError};
 use super::grants::Grants;
-use super::keys::{Algorithm, SigningKeys};
+use super::keys::SigningKeys;
 use super::logout::LogoutQueue;
 use super::path;
 use super::registry::Registry;
-use crate::audit::AuditEvent;
+use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::gate::{AccessVerdict, ApplicationVerdict, explain_requirement};
-use crate::users::Users;
+use crate::users::{UserRepository, Users};
 
 /// The OpenID provider.
 #[derive(Clone)]
 pub struct Provider {
     pub(super) backend: Arc<Backend>,
     pub(super) users: Users,
+    pub(super) repository: UserRepository,
+    pub(super) audit: AuditLog,
     pub(crate) registry: Arc<Registry>,
     pub(super) keys: Arc<SigningKeys>,
     pub(super) grants: Arc<Grants>,
@@ -40,15 +43,12 @@ pub(super) struct IdTokenHint {
 }
 
 impl Provider {
-    pub(crate) fn new(users: Users) -> Self {
-        let backend = Arc::clone(&users.backend);
+    pub(crate) fn new(backend: Arc<Backend>, users: Users, repository: UserRepository, audit: AuditLog) -> Self {
         let registry = Arc::new(Registry::new(backend.clone()));
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
-        let grants =
-            Arc::new(Grants::new(backend.clone(), users.repository.clone(), registry.clone(), logouts.clone()));
-        users.indexer.set_follower(grants.clone());
-        Self { backend, users, registry, keys, grants, logouts }
+        let grants = Arc::new(Grants::new(backend.clone(), repository.clone(), registry.clone(), logouts.clone()));
+        Self { backend, users, repository, audit, registry, keys, grants, logouts }
     }
 
     /// Replaces the applications of the configuration file, in this provider and its clones.
@@ -71,6 +71,15 @@ impl Provider {
     /// Fails if the store is unavailable.
     pub async fn end_invalid_grants(&self) -> Result<(), InternalError> {
         if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
+    }
+
+    /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. A corrupt record
+    /// is logged and skipped, because another attempt would not help.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn end_invalid_grants_of(&self, id: UserId) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.grants.end_invalid(id).await.map(Some)).map(drop)
     }
 
     /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).
@@ -140,7 +149,7 @@ impl Provider {
 
     /// Returns whether the account can open the application, if it signs in with its strongest factor.
     pub(crate) fn explain(&self, application: &Application, user: &User) -> AccessVerdict {
-        explain_requirement(&self.users, user, &application.settings.requirement)
+        explain_requirement(&self.users, user, &application.settings.requirement, self.backend.now())
     }
 
     /// Returns the claims about an account that an application gets with all scopes.
@@ -150,6 +159,6 @@ impl Provider {
 
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.
     pub(crate) async fn rotate_keys(&self, drop_old: bool, event: AuditEvent) -> Result<Timestamp, InternalError> {
-        self.keys.rotate(drop_old, &self.users.audit, event).await
+        self.keys.rotate(drop_old, &self.audit, event).await
     }
 }

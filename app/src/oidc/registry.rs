@@ -3,21 +3,17 @@
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
-use postern_core::engine::InternalError;
+use postern_core::engine::{InternalError, RecordKey};
 use postern_core::metrics;
-use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, IndexRange, Key, LoadedRecord, LogEntry, Order, Window};
-use serde::{Deserialize, Serialize};
+use postern_core::model::Network;
+use postern_core::port::{Count, LoadedRecord, LogEntry, Window};
 
 use super::application::Application;
 use super::error::OAuthError;
-use super::sample;
+use super::sample_client;
+use super::tables::{self, RefusedRequest};
 use crate::backend::Backend;
 use crate::users::RecordCache;
-
-/// The store slot of the applications and the signing keys.
-pub(super) const SLOT: &str = "oidc";
-const INDEX: &str = "oidc-application";
 
 /// The maximum number of applications in the store.
 pub(crate) const MAX_APPLICATIONS: usize = 200;
@@ -27,17 +23,6 @@ const MAX_VALUE_CHARS: usize = 300;
 const REFUSAL_RETENTION: Duration = Duration::from_hours(7 * 24);
 /// How many refusals of one network are stored.
 const REFUSALS_PER_NETWORK: Window = Window { limit: 60, span: Duration::from_mins(10) };
-
-/// A refused request or a failed back-channel logout, as operators see it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct RefusedRequest {
-    pub at: Timestamp,
-    /// OAuth's error code.
-    pub error: String,
-    pub description: String,
-    /// The value that was refused, such as a redirect URI. Anybody may have sent it.
-    pub value: Option<String>,
-}
 
 /// The applications of the store, the configuration file and the demo.
 pub(crate) struct Registry {
@@ -55,7 +40,7 @@ impl Registry {
 
     pub(super) fn replace_configured(&self, applications: Vec<Application>) {
         let settings = &self.backend.settings;
-        let sample = settings.is_demo.then(|| sample::application(&settings.origin));
+        let sample = settings.is_demo.then(|| sample_client::application(&settings.origin));
         let applications = applications.into_iter().chain(sample).map(Arc::new).collect();
         *self.configured.write().unwrap_or_else(PoisonError::into_inner) = applications;
     }
@@ -64,17 +49,13 @@ impl Registry {
         read(&self.configured.read().unwrap_or_else(PoisonError::into_inner))
     }
 
-    pub fn key(client_id: &str) -> Key {
-        Key::ordered(SLOT, INDEX, client_id)
-    }
-
     /// Returns the application with this client id, which is untrusted input.
     pub async fn find(&self, client_id: &str) -> Result<Option<Arc<Application>>, InternalError> {
         let configured = self.configured(|all| all.iter().find(|it| it.client_id == client_id).cloned());
         if configured.is_some() || !Application::is_client_id(client_id) {
             return Ok(configured);
         }
-        let key = Self::key(client_id);
+        let key = tables::application(client_id);
         let record = self.backend.store.load(&key, self.backend.now()).await?;
         record.map(|record| self.decrypt(&key, record.value)).transpose()
     }
@@ -84,7 +65,7 @@ impl Registry {
         let mut applications = self.configured(<[_]>::to_vec);
         // Concurrent registrations can exceed the maximum by a few.
         for (client_id, record) in self.load_stored(2 * MAX_APPLICATIONS).await? {
-            let application = self.decrypt(&Self::key(&client_id), record.value);
+            let application = self.decrypt(&tables::application(&client_id), record.value);
             applications.extend(InternalError::skip_unreadable(application.map(Some))?);
         }
         applications.sort_by_cached_key(|application| application.audit_name());
@@ -96,18 +77,11 @@ impl Registry {
     }
 
     async fn load_stored(&self, limit: usize) -> Result<Vec<(String, LoadedRecord)>, InternalError> {
-        let range =
-            IndexRange { slot: SLOT.to_owned(), index: INDEX.to_owned(), order: Order::Ascending, after: None, limit };
-        Ok(self.backend.store.range(&range, self.backend.now()).await?)
+        Ok(self.backend.store.range(&tables::applications(limit), self.backend.now()).await?)
     }
 
-    fn decrypt(&self, key: &Key, ciphertext: Vec<u8>) -> Result<Arc<Application>, InternalError> {
-        if let Some(application) = self.cache.get(key, &ciphertext) {
-            return Ok(application);
-        }
-        let application = Arc::new(self.backend.records.open(key, &ciphertext)?);
-        self.cache.insert(key, ciphertext, &application);
-        Ok(application)
+    fn decrypt(&self, key: &RecordKey<Application>, ciphertext: Vec<u8>) -> Result<Arc<Application>, InternalError> {
+        self.cache.get_or_open(key, ciphertext, |ciphertext| self.backend.records.open(key, ciphertext).map(Arc::new))
     }
 
     /// Logs a refusal, and stores it for the application's page unless the network has caused too many.
@@ -117,7 +91,7 @@ impl Registry {
         tracing::info!(target: "postern::oidc", client_id, error = code.name(), description, %network, "refused");
         let backend = &self.backend;
         let at = self.backend.now();
-        let log = refusals_key(client_id);
+        let log = tables::refusals(client_id);
         let store = async {
             if let Count::Within(_) =
                 backend.count_by_network(network, "oidc-refusals", &REFUSALS_PER_NETWORK, at).await?
@@ -127,7 +101,8 @@ impl Registry {
                     RefusedRequest { at, error: code.name().to_owned(), description: description.clone(), value };
                 let value = backend.records.seal(&log, &refusal)?;
                 let expires_at = Some(at + REFUSAL_RETENTION);
-                backend.store.append(LogEntry { log, value, capacity: MAX_REFUSALS, expires_at }, at).await?;
+                let entry = LogEntry { log: log.untyped(), value, capacity: MAX_REFUSALS, expires_at };
+                backend.store.append(entry, at).await?;
             }
             Ok::<_, InternalError>(())
         };
@@ -136,12 +111,8 @@ impl Registry {
 
     /// Returns the last refusals of an application, newest first.
     pub async fn refusals(&self, client_id: &str) -> Result<Vec<RefusedRequest>, InternalError> {
-        let log = refusals_key(client_id);
+        let log = tables::refusals(client_id);
         let entries = self.backend.store.recent(&log, MAX_REFUSALS, self.backend.now()).await?;
         Ok(entries.iter().filter_map(|entry| self.backend.records.open(&log, entry).ok()).collect())
     }
-}
-
-fn refusals_key(client_id: &str) -> Key {
-    Key::new(SLOT, format_args!("oidc-refusal/{client_id}"))
 }

@@ -1,40 +1,22 @@
 //! The demo's sample application. It sends the browser through the real endpoints, and shows the ID token that it gets.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::rules::gate::Requirement;
 
-use super::application::{Application, ApplicationSettings, Source};
 use super::claims::{Claims, acr};
 use super::error::UseCaseError;
 use super::exchange::ClientCredentials;
-use super::keys::Algorithm;
 use super::path::{AUTHORIZE, LOGOUT};
 use super::provider::Provider;
 use super::request::{Parameters, with_query};
+use super::sample_client::{CLIENT_ID, PAGE};
 use super::token::Hash;
 use crate::session::Notes;
 use crate::ui::prelude::*;
 
-const PAGE: Page = Page::SampleApplication;
-const CLIENT_ID: &str = "postern-demo";
 const SHOWN_CLAIMS: [&str; 8] = ["acr", "amr", "auth_time", "sub", "preferred_username", "name", "email", "groups"];
 
 pub fn routes() -> Routes {
     Routes::new().page(PAGE, load_page)
-}
-
-pub(super) fn application(origin: &str) -> Application {
-    let url = format!("{origin}{PAGE}");
-    let settings = ApplicationSettings {
-        name: "Sample application".to_owned(),
-        redirect_uris: vec![url.clone()],
-        post_logout_redirect_uris: vec![url.clone()],
-        backchannel_logout_uri: None,
-        url: Some(url),
-        requirement: Requirement::level(1),
-        algorithm: Algorithm::Rs256,
-    };
-    Application::new(CLIENT_ID.to_owned(), None, Source::Demo, settings)
 }
 
 async fn load_page() -> UiResult {

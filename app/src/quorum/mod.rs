@@ -8,6 +8,7 @@
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
 //! | `deal`, `drill` | creating shares, and proving possession of one |
 //! | `records` | the stored session, and which shares count in it |
+//! | `tables` | the keys of all records and rate limits |
 //! | `service` | use cases and their rate limits |
 //! | `pages`, `api` | HTML and JSON routes |
 
@@ -24,6 +25,7 @@ mod service;
 mod shamir;
 mod share;
 mod shared_secret;
+mod tables;
 
 pub use deal::{Deal, ShareSet, share_file_name};
 pub use drill::DrillKey;

@@ -8,7 +8,7 @@ use age::secrecy::ExposeSecret as _;
 use age::x25519::Identity;
 use data_encoding::{BASE32, BASE64URL_NOPAD};
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
-use postern_core::port::{Count, Expect, Key, SideEffects, Window, WorkOrder, WorkPriority, Write};
+use postern_core::port::{Count, Expect, Window, WorkOrder, WorkPriority, Write};
 
 use super::deal::{Deal, MAX_NAME_CHARS, ShareSet, create_shares, parse_label, validate_threshold};
 use super::drill::{self, Drill, DrillCustodian};
@@ -18,6 +18,7 @@ use super::recipient::{normalize_key, parse_recipients};
 use super::records::{NewCustodian, Redeal, Session};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
+use super::tables;
 use crate::audit::{Action, Actor, AuditEvent, AuditLog};
 use crate::backend::Backend;
 
@@ -55,6 +56,10 @@ const SESSION_SHARE_LIMIT: Limit = Limit::new("quorum-session-joins", 60, TEN_MI
 const CODE_REQUEST_LIMIT: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
 /// Per-session rate limit on TOTP code requests. Averages one per 5 seconds; the shortest TOTP period is 15.
 const SESSION_CODE_LIMIT: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
+/// Per-group rate limit on sessions that request codes. Resharing is exempt, because it revokes shares.
+const GROUP_SESSION_LIMIT: Limit = Limit::new("quorum-group-sessions", 120, Duration::from_hours(1));
+/// Per-group rate limit on codes that are shown, each of which is an audit event.
+const GROUP_CODE_LIMIT: Limit = Limit::new("quorum-group-codes", 600, Duration::from_hours(1));
 /// Per-network rate limit on resharing. Low, because each resharing leaves a permanent record.
 const RESHARE_LIMIT: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
 /// Per-network rate limit on creating drills. Low, because drill records are long-lived.
@@ -237,6 +242,9 @@ impl Quorum {
         }
         let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
         self.check_not_retired(&share.group).await?;
+        if redeal.is_none() {
+            self.check_group_limit(&GROUP_SESSION_LIMIT, &share.group).await?;
+        }
         let now = self.now();
         let identity = Identity::generate();
         let id: QuorumId = self.backend.entropy.id();
@@ -244,9 +252,8 @@ impl Quorum {
         let expires_at = now + Duration::from_secs(ttl_secs);
         let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
-        let key = session_key(&id);
-        let event = self.event(Action::QuorumRequested, network, share.group.prefix());
-        self.audit.write(&self.backend.records.update(&key, now), &session, Some(expires_at), Some(event)).await?;
+        self.audit.record(self.event(Action::QuorumRequested, network, share.group.prefix())).await?;
+        self.backend.records.write(&tables::session(&id), Expect::Absent, &session, Some(expires_at), now).await?;
         self.write_tombstone(&id, expires_at).await?;
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
         Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
@@ -361,11 +368,11 @@ impl Quorum {
         is_redeal: bool,
     ) -> Result<SharedSecret> {
         let now = self.now();
-        let key = session_key(id);
+        let key = tables::session(id);
         let mut is_counted = false;
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
+            let mut session = self.require_session(id, update.load().await?, now).await?;
             let identity = self.authenticate(id, &session, network, private_key).await?;
             // Rate limit after authentication, so that others cannot exhaust the quota. Retries are not counted.
             if !std::mem::replace(&mut is_counted, true) {
@@ -387,8 +394,9 @@ impl Quorum {
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
             let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
-            if !changed || update.write(&session, Some(session.expires_at), SideEffects::default()).await?.is_some() {
+            if !changed || update.write(&session, Some(session.expires_at)).await?.is_some() {
                 if secret.is_ok() && !is_redeal {
+                    self.check_group_limit(&GROUP_CODE_LIMIT, &session.group).await?;
                     self.audit.record(self.event(Action::QuorumCodeShown, network, session.group.prefix())).await?;
                 }
                 return secret;
@@ -405,7 +413,7 @@ impl Quorum {
         let now = self.now();
         let session = self.find(id, now).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        self.backend.store.delete(&session_key(id), Expect::Anything, now).await?;
+        self.backend.store.delete(&tables::session(id), Expect::Anything, now).await?;
         Ok(())
     }
 
@@ -424,7 +432,7 @@ impl Quorum {
     }
 
     async fn find(&self, id: &QuorumId, now: Timestamp) -> Result<Session> {
-        let found = self.backend.records.load::<Session>(&session_key(id), now).await?;
+        let found = self.backend.records.load(&tables::session(id), now).await?;
         self.require_session(id, found.map(|(session, _)| session), now).await
     }
 
@@ -433,18 +441,18 @@ impl Quorum {
         if let Some(session) = found {
             return Ok(session);
         }
-        let has_ended = self.backend.store.load(&tombstone_key(id), now).await?.is_some();
+        let has_ended = self.backend.store.load(&tables::tombstone(id), now).await?.is_some();
         Err(if has_ended { QuorumRefusal::SessionEnded } else { QuorumRefusal::NoSession }.into())
     }
 
     async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Result<()>) -> Result<()> {
         let now = self.now();
-        let key = session_key(id);
+        let key = tables::session(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
+            let mut session = self.require_session(id, update.load().await?, now).await?;
             change(&mut session)?;
-            if update.write(&session, Some(session.expires_at), SideEffects::default()).await?.is_some() {
+            if update.write(&session, Some(session.expires_at)).await?.is_some() {
                 return Ok(());
             }
         }
@@ -509,17 +517,17 @@ impl Quorum {
             .await?;
             self.write_tombstone(id, expires_at).await?;
         }
-        let key = retired_key(&session.group);
-        let now = self.now();
-        let event = self.event(Action::QuorumRedealt, network, session.group.prefix());
-        self.audit.write(&self.backend.records.update(&key, now), id, None, Some(event)).await?;
+        if self.retired_by(&session.group).await?.is_none() {
+            self.audit.record(self.event(Action::QuorumRedealt, network, session.group.prefix())).await?;
+            self.backend.records.write(&tables::retired(&session.group), Expect::Absent, id, None, self.now()).await?;
+        }
         // Another session may have replaced the shares first.
         if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
     }
 
     /// Returns the session that replaced the shares of a group.
     async fn retired_by(&self, group: &Group) -> Result<Option<QuorumId>> {
-        Ok(self.backend.records.load(&retired_key(group), self.now()).await?.map(|(id, _)| id))
+        Ok(self.backend.records.load(&tables::retired(group), self.now()).await?.map(|(id, _)| id))
     }
 
     /// Fails if the shares of a group were replaced.
@@ -530,7 +538,7 @@ impl Quorum {
     /// Writes a tombstone that outlives the session by a day.
     async fn write_tombstone(&self, id: &QuorumId, expires_at: Timestamp) -> Result<()> {
         let expires_at = Some(expires_at + ENDED_SESSION_RETENTION);
-        let tombstone = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), expires_at);
+        let tombstone = Write::new(tables::tombstone(id), Expect::Anything, Vec::new(), expires_at);
         self.backend.store.write(tombstone, self.now()).await?;
         Ok(())
     }
@@ -556,15 +564,14 @@ impl Quorum {
         let id: DrillId = self.backend.entropy.id();
         let now = self.now();
         let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
-        let key = drill_key(&id);
+        let key = tables::drill(&id);
         let expires_at = Some(now + DRILL_RETENTION);
-        let effects = SideEffects::default();
-        self.backend.records.write(&key, Expect::Absent, &drill, expires_at, effects, now).await?;
+        self.backend.records.write(&key, Expect::Absent, &drill, expires_at, now).await?;
         Ok((id, drill))
     }
 
     pub(super) async fn drill(&self, id: &DrillId) -> Result<Drill> {
-        let found = self.backend.records.load(&drill_key(id), self.now()).await?;
+        let found = self.backend.records.load(&tables::drill(id), self.now()).await?;
         Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
     }
 
@@ -611,12 +618,12 @@ impl Quorum {
     ) -> Result<Drill> {
         self.check_network_limit(&DRILL_UPDATE_LIMIT, network).await?;
         let now = self.now();
-        let key = drill_key(id);
+        let key = tables::drill(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
-            let mut drill = update.load::<Drill>().await?.ok_or(QuorumRefusal::NoDrill)?;
+            let mut drill = update.load().await?.ok_or(QuorumRefusal::NoDrill)?;
             change(&mut drill)?;
-            if update.write(&drill, Some(now + DRILL_RETENTION), SideEffects::default()).await?.is_some() {
+            if update.write(&drill, Some(now + DRILL_RETENTION)).await?.is_some() {
                 return Ok(drill);
             }
         }
@@ -637,7 +644,13 @@ impl Quorum {
 
     /// Applies a rate limit keyed by `slot`: a session ID or a per-session network hash.
     async fn check_session_limit(&self, limit: &Limit, slot: &str) -> Result<()> {
-        let key = Key::new(slot, limit.name);
+        let key = tables::session_window(slot, limit.name);
+        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
+    }
+
+    /// Applies a rate limit to all sessions of a group together.
+    async fn check_group_limit(&self, limit: &Limit, group: &Group) -> Result<()> {
+        let key = tables::group_window(group, limit.name);
         check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
     }
 
@@ -646,7 +659,7 @@ impl Quorum {
         // Check the per-network limit first, to bound how many per-session counters an attacker can create.
         let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEY_LIMIT, self.now()).await?;
         if let Count::Within(_) = count {
-            let key = Key::new(self.hash_network(id, network), "quorum-wrong");
+            let key = tables::session_window(&self.hash_network(id, network), "quorum-wrong");
             count = self.backend.store.count(&key, &SESSION_WRONG_KEY_LIMIT, self.now()).await?;
         }
         if let Count::Over(until) = count {
@@ -667,25 +680,6 @@ fn check_limit(count: Count) -> Result<()> {
         Count::Within(_) => Ok(()),
         Count::Over(until) => Err(QuorumRefusal::TooManyRequests { until }.into()),
     }
-}
-
-fn session_key(id: &QuorumId) -> Key {
-    Key::new(id, "quorum")
-}
-
-fn tombstone_key(id: &QuorumId) -> Key {
-    Key::new(id, "quorum-over")
-}
-
-/// Returns the store key of a group's revocation record. Uses the hash commitment rather than the group ID, which
-/// anyone who has seen a share could reuse to revoke the group.
-fn retired_key(group: &Group) -> Key {
-    let name: [u8; 16] = std::array::from_fn(|i| group.commitment[i]);
-    Key::new(QuorumId::from(name), "quorum-retired")
-}
-
-fn drill_key(id: &DrillId) -> Key {
-    Key::new(id, "quorum-drill")
 }
 
 /// Returns whether `text` has a valid armored age header. Does not decrypt it.

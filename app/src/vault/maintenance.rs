@@ -4,11 +4,12 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use super::error::UseCaseError;
-use super::records::{VAULT, VaultKeys, VaultRecord, expiry_enabled_key, last_count_key};
+use super::records::VaultRecord;
 use super::service::{Vault, Vaults};
-use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
+use super::tables::{self, VAULT, VaultKeys};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, records};
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, SideEffects, StoredValue};
+use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue};
 use postern_core::seal::Sealer;
 
 /// How often all vaults are swept. Each time the whole store is scanned.
@@ -45,9 +46,9 @@ impl Vaults {
         let now = self.backend.now();
         let store = &*self.backend.store;
         let idle_cutoff = self.idle_cutoff(now).await?;
-        let key = last_count_key();
+        let key = tables::last_count();
         let records = &self.backend.records;
-        let last_count = records.load::<Timestamp>(&key, now).await?;
+        let last_count = records.load(&key, now).await?;
         let reserved = self.quota.begin_count(store).await?;
         let mut usage = 0;
         let mut deleted = 0;
@@ -62,14 +63,14 @@ impl Vaults {
                 }
                 usage += record.usage;
                 if let Some(cutoff) = idle_cutoff.filter(|cutoff| record.last_used_at <= *cutoff) {
-                    let keys = VaultKeys { slot: value.key.slot().to_owned() };
+                    let keys = VaultKeys::containing(&value.key);
                     deleted += usize::from(self.delete_unused(&keys, cutoff, now).await?);
                 }
             }
         }
         // Compare-and-set ensures that only one of several concurrent sweeps corrects the quota.
         let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
-        if records.write(&key, expect, &now, None, SideEffects::default(), now).await?.is_some() {
+        if records.write(&key, expect, &now, None, now).await?.is_some() {
             self.quota.correct(store, reserved, usage).await?;
         }
         if deleted > 0 {
@@ -81,15 +82,15 @@ impl Vaults {
     /// Returns the last-use cutoff for deleting idle vaults, or `None` if none can expire yet.
     async fn idle_cutoff(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
         let records = &self.backend.records;
-        let key = expiry_enabled_key();
+        let key = tables::expiry_enabled();
         let Some(ttl) = self.unused_ttl else {
             records.store.delete(&key, Expect::Anything, now).await?;
             return Ok(None);
         };
-        let since = match records.load::<Timestamp>(&key, now).await? {
+        let since = match records.load(&key, now).await? {
             Some((at, _)) if at <= now => at,
             _ => {
-                records.write(&key, Expect::Anything, &now, None, SideEffects::default(), now).await?;
+                records.write(&key, Expect::Anything, &now, None, now).await?;
                 now
             }
         };
@@ -103,11 +104,10 @@ impl Vaults {
         idle_cutoff: Timestamp,
         now: Timestamp,
     ) -> Result<bool, InternalError> {
-        let key = keys.vault();
-        let mut update = self.backend.records.update(&key, now);
-        let found = update.load::<VaultRecord>().await?;
+        let mut tx = Transaction::new(&self.backend.records, now);
+        let found = tx.get(&keys.vault()).await?;
         let Some(original) = found.filter(|record| record.last_used_at <= idle_cutoff) else { return Ok(false) };
-        match self.save(keys, &update, &Vault::empty(original), now).await {
+        match self.save(&mut tx, keys, &Vault::empty(original)).await {
             Ok(is_deleted) => Ok(is_deleted),
             Err(UseCaseError::InternalError(error)) => Err(error),
             Err(UseCaseError::Refused(_)) => Ok(false),
@@ -117,8 +117,8 @@ impl Vaults {
     /// Returns the store keys of a vault's storage pages, or `None` if its record is unreadable.
     pub fn page_keys(sealer: &Sealer, key: &Key, record: &[u8]) -> Option<Vec<Key>> {
         let vault: VaultRecord = records::open(sealer, key, record).ok()?;
-        let keys = VaultKeys { slot: key.slot().to_owned() };
-        Some(vault.pages.iter().map(|number| keys.page(*number)).collect())
+        let keys = VaultKeys::containing(key);
+        Some(vault.pages.iter().map(|number| keys.page(*number).untyped()).collect())
     }
 
     /// Reloads each scanned vault's storage pages to get a consistent snapshot, since scans are not atomic.
@@ -131,7 +131,7 @@ impl Vaults {
         for StoredValue { key, content } in values {
             match content {
                 Content::Record(record, None) if key.name() == VAULT => {
-                    let keys = VaultKeys { slot: key.slot().to_owned() };
+                    let keys = VaultKeys::containing(&key);
                     complete.extend(self.record_with_pages(&keys, record).await?);
                 }
                 // Skip storage pages: they are reloaded with their vault record above.
@@ -151,11 +151,11 @@ impl Vaults {
         let now = self.backend.now();
         for _ in 0..MAX_WRITE_ATTEMPTS {
             let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
-            let pages = vault.map_or_else(Vec::new, |vault: VaultRecord| vault.pages);
-            let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number)).collect();
+            let pages = vault.map_or_else(Vec::new, |vault| vault.pages);
+            let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number).untyped()).collect();
             let found: Option<Vec<_>> = records.store.load_each(&page_keys, now).await?.into_iter().collect();
             if let Some(found) = found {
-                let all = std::iter::once((keys.vault(), record)).chain(page_keys.into_iter().zip(found));
+                let all = std::iter::once((keys.vault().untyped(), record)).chain(page_keys.into_iter().zip(found));
                 return Ok(all
                     .map(|(key, record)| StoredValue { key, content: Content::Record(record, None) })
                     .collect());

@@ -4,7 +4,7 @@
 //! | Module | Contents |
 //! |---|---|
 //! | `entry`, `error` | validated input, refusals |
-//! | `records`, `quota` | storage layout, the storage quota of all vaults |
+//! | `records`, `tables`, `quota` | storage layout, store keys, the storage quota of all vaults |
 //! | `service`, `maintenance` | use cases and rate limits; daily sweep, backups |
 //! | `api`, `page`, `offline` | JSON routes, the page, its service worker |
 
@@ -17,6 +17,7 @@ mod page;
 mod quota;
 mod records;
 mod service;
+mod tables;
 
 use crate::ui::Routes;
 use crate::ui::path::Page;

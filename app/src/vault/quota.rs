@@ -8,7 +8,7 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use super::records::quota_key;
+use super::tables;
 use postern_core::port::{Store, StoreError, Tally};
 
 /// Number of reservation blocks in the quota. Quotas below `MIN_DIVIDED_BYTES` are reserved exactly instead.
@@ -73,11 +73,11 @@ impl Quota {
         let reserved_now = self.change(store, 0).await?.unwrap_or_default();
         let nearest = counted.clamp(reserved.min(reserved_now), reserved.max(reserved_now));
         let delta = counted.cast_signed() - nearest.cast_signed();
-        store.tally(&Tally { key: quota_key(), delta, limit: u64::MAX }).await.map(drop)
+        store.tally(&Tally { key: tables::quota(), delta, limit: u64::MAX }).await.map(drop)
     }
 
     async fn change(&self, store: &dyn Store, delta: i64) -> Result<Option<u64>, StoreError> {
-        store.tally(&Tally { key: quota_key(), delta, limit: self.max_bytes }).await
+        store.tally(&Tally { key: tables::quota(), delta, limit: self.max_bytes }).await
     }
 
     /// Takes up to `bytes` from the process-local reservation, and returns the amount taken.
@@ -106,7 +106,7 @@ mod tests {
 
     async fn reserved(store: &MemoryStore) -> u64 {
         store
-            .tally(&Tally { key: quota_key(), delta: 0, limit: 0 })
+            .tally(&Tally { key: tables::quota(), delta: 0, limit: 0 })
             .await
             .expect("store is available")
             .expect("within the limit")

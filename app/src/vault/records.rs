@@ -1,16 +1,6 @@
 //! Vault storage layout. Entries are stored inline up to [`PAGE_BYTES`], and in separate storage pages beyond that.
 //!
 //! Pages are copy-on-write, so a reader either gets a consistent snapshot or finds a page missing and retries.
-//!
-//! The slot of a vault is a keyed hash of its user hash, which spreads vaults over the nodes of a Redis Cluster.
-//!
-//! | Slot | Name | Record |
-//! |---|---|---|
-//! | the vault | `vault` | its entries, or the pages that contain them |
-//! | the vault | `vault/` and a number | a page |
-//! | `vaults` | `weight` | the storage that is reserved for all vaults |
-//! | `vaults` | `counted-at` | when their usage was last counted |
-//! | `vaults` | `unused-began` | since when unused vaults are deleted |
 
 use std::collections::{HashMap, HashSet};
 
@@ -18,42 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::entry::{EncSecret, Entry, Replacement};
 use postern_core::model::Timestamp;
-use postern_core::port::{Entropy, Key};
-
-/// Store key prefix for global vault bookkeeping, such as the quota counter.
-const SHARED_SLOT: &str = "vaults";
-
-/// Record name of each vault's root record.
-pub(super) const VAULT: &str = "vault";
-
-/// Builds the store keys for one vault.
-pub(super) struct VaultKeys {
-    pub slot: String,
-}
-
-impl VaultKeys {
-    pub fn vault(&self) -> Key {
-        Key::new(&self.slot, VAULT)
-    }
-
-    pub fn page(&self, number: PageNumber) -> Key {
-        Key::new(&self.slot, format_args!("{VAULT}/{number:016x}"))
-    }
-}
-
-pub(super) fn quota_key() -> Key {
-    Key::new(SHARED_SLOT, "weight")
-}
-
-pub(super) fn last_count_key() -> Key {
-    Key::new(SHARED_SLOT, "counted-at")
-}
-
-/// Returns the store key that records when vault expiry was enabled. Last use is not tracked before then, so idle time
-/// must be measured from that point at the earliest.
-pub(super) fn expiry_enabled_key() -> Key {
-    Key::new(SHARED_SLOT, "unused-began")
-}
+use postern_core::port::Entropy;
 
 /// The maximum size of the entries in one record, in bytes.
 const PAGE_BYTES: usize = 64 << 10;
@@ -79,7 +34,7 @@ impl VaultRecord {
     pub const NONE: Self =
         Self { last_used_at: Timestamp::from_secs(0), usage: 0, entries: Vec::new(), pages: Vec::new() };
 
-    /// Returns whether the vault has no entries. Empty records expire at once, but clock skew can keep them visible.
+    /// Returns whether the vault has no entries. An empty vault is not stored.
     pub const fn is_empty(&self) -> bool {
         self.usage == 0
     }

@@ -6,11 +6,12 @@ use std::time::Duration;
 use super::entry::{EncSecret, Entry, MAX_ENTRIES, Replacement, UserHash};
 use super::error::{Result, VaultRefusal};
 use super::quota::Quota;
-use super::records::{Contents, PageChanges, VAULT, VaultKeys, VaultRecord, random};
+use super::records::{Contents, PageChanges, VaultRecord, random};
+use super::tables::VaultKeys;
 use crate::backend::Backend;
-use postern_core::engine::{InternalError, Update, UseCaseError};
+use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, UseCaseError};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, SideEffects, Window};
+use postern_core::port::{Count, Expect, Window};
 
 /// The default storage quota of all vaults together.
 const DEFAULT_MAX_BYTES: u64 = 512 << 20;
@@ -83,16 +84,15 @@ impl Vaults {
     ///
     /// [`VaultRefusal::NoVault`], or [`VaultRefusal::TooManyUnknown`] once the network is rate limited.
     pub async fn list(&self, user: &UserHash, network: Network) -> Result<Vec<Entry>> {
-        let keys = self.keys(user);
+        let keys = VaultKeys::new(&self.backend.lookup, user);
         let now = self.backend.now();
-        let key = keys.vault();
-        let mut update = self.backend.records.update(&key, now);
-        let Some(vault) = self.load(&keys, &mut update, now).await? else {
+        let mut tx = Transaction::new(&self.backend.records, now);
+        let Some(vault) = self.load(&mut tx, &keys).await? else {
             return Err(self.unknown_vault_error(network).await?.into());
         };
         if self.needs_touch(&vault, now) {
             // After a conflict, the other write has updated `last_used_at`.
-            let saved = match self.save(&keys, &update, &vault, now).await {
+            let saved = match self.save(&mut tx, &keys, &vault).await {
                 Ok(_) | Err(UseCaseError::Refused(_)) => Ok(()),
                 Err(UseCaseError::InternalError(error)) => Err(error),
             };
@@ -114,14 +114,13 @@ impl Vaults {
         entries: Vec<Entry>,
         may_create: bool,
     ) -> Result<AddOutcome> {
-        let keys = self.keys(user);
+        let keys = VaultKeys::new(&self.backend.lookup, user);
         let now = self.backend.now();
         let mut is_counted = false;
         let mut charged = 0;
-        let key = keys.vault();
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = Transaction::new(&self.backend.records, now);
         loop {
-            let found = self.load(&keys, &mut update, now).await?;
+            let found = self.load(&mut tx, &keys).await?;
             let is_new = found.is_none();
             if is_new && (entries.is_empty() || !may_create) {
                 return match self.unknown_vault_error(network).await? {
@@ -141,7 +140,7 @@ impl Vaults {
             }
             self.count_growth(network, &vault, &mut charged, now).await?;
             let needs_write = has_changed || self.needs_touch(&vault, now);
-            if !needs_write || self.save(&keys, &update, &vault, now).await? {
+            if !needs_write || self.save(&mut tx, &keys, &vault).await? {
                 if is_new {
                     tracing::info!(target: "postern::auth", result = "made", %network, "vault");
                 }
@@ -157,16 +156,15 @@ impl Vaults {
     ///
     /// Fails if the entry no longer exists, or the storage quota or per-network growth limit is exceeded.
     pub async fn replace(&self, user: &UserHash, network: Network, replacement: &Replacement) -> Result<Entry> {
-        let keys = self.keys(user);
+        let keys = VaultKeys::new(&self.backend.lookup, user);
         let now = self.backend.now();
         let mut charged = 0;
-        let key = keys.vault();
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = Transaction::new(&self.backend.records, now);
         loop {
-            let mut vault = self.load(&keys, &mut update, now).await?.ok_or(VaultRefusal::EntryGone)?;
+            let mut vault = self.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
             self.count_growth(network, &vault, &mut charged, now).await?;
-            if self.save(&keys, &update, &vault, now).await? {
+            if self.save(&mut tx, &keys, &vault).await? {
                 return Ok(entry);
             }
         }
@@ -178,14 +176,13 @@ impl Vaults {
     ///
     /// Fails if the store is unavailable or the vault cannot be decrypted.
     pub async fn remove(&self, user: &UserHash, secrets: &[EncSecret]) -> Result<usize> {
-        let keys = self.keys(user);
+        let keys = VaultKeys::new(&self.backend.lookup, user);
         let now = self.backend.now();
-        let key = keys.vault();
-        let mut update = self.backend.records.update(&key, now);
+        let mut tx = Transaction::new(&self.backend.records, now);
         loop {
-            let Some(mut vault) = self.load(&keys, &mut update, now).await? else { return Ok(0) };
+            let Some(mut vault) = self.load(&mut tx, &keys).await? else { return Ok(0) };
             let removed = vault.contents.remove(secrets);
-            if removed == 0 || self.save(&keys, &update, &vault, now).await? {
+            if removed == 0 || self.save(&mut tx, &keys, &vault).await? {
                 return Ok(removed);
             }
         }
@@ -197,71 +194,53 @@ impl Vaults {
         self.unused_ttl.is_some() && !(last_used_at <= now && now < last_used_at + TOUCH_INTERVAL)
     }
 
-    /// Loads a vault and its storage pages. Returns `None` if it does not exist.
-    async fn load(
-        &self,
-        keys: &VaultKeys,
-        update: &mut Update<'_>,
-        now: Timestamp,
-    ) -> Result<Option<Vault>, InternalError> {
-        loop {
-            let Some(mut original) = update.load::<VaultRecord>().await?.filter(|record| !record.is_empty()) else {
+    /// Reads a vault and its storage pages in a transaction. Returns `None` if it does not exist.
+    async fn load(&self, tx: &mut Transaction<'_>, keys: &VaultKeys) -> Result<Option<Vault>, InternalError> {
+        let records = &self.backend.records;
+        let key = keys.vault();
+        let now = tx.now;
+        for _ in 0..MAX_WRITE_ATTEMPTS {
+            let Some((mut original, revision)) = records.load(&key, now).await? else {
+                tx.expect(&key, Expect::Absent);
                 return Ok(None);
             };
             let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
-            let pages = self.backend.records.load_each(&page_keys, now).await?;
+            let pages = records.load_each(&page_keys, now).await?;
             // If a storage page is missing, a concurrent write replaced it, so retry.
             if let Some(pages) = pages.into_iter().collect() {
+                tx.expect(&key, Expect::Revision(revision));
                 return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
             }
         }
+        Err(InternalError::Contended)
     }
 
-    /// Writes a vault if it has not changed since it was loaded. Returns `false` on a conflict.
-    pub(super) async fn save(
-        &self,
-        keys: &VaultKeys,
-        update: &Update<'_>,
-        vault: &Vault,
-        now: Timestamp,
-    ) -> Result<bool> {
+    /// Commits a vault with its storage pages, or deletes it if it is empty. Returns `false` on a conflict.
+    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<bool> {
         let store = &*self.backend.store;
-        let (record, pages) = self.seal(keys, vault, now)?;
+        let PageChanges { record, new, obsolete } =
+            vault.contents.clone().paginate(&vault.original.pages, tx.now, &*self.backend.entropy);
+        if record.is_empty() {
+            tx.delete(&keys.vault());
+        } else {
+            tx.put(&keys.vault(), &record, None)?;
+        }
+        for (number, entries) in new {
+            tx.put(&keys.page(number), &entries, None)?;
+        }
+        for number in obsolete {
+            tx.delete(&keys.page(number));
+        }
         let growth = record.usage.saturating_sub(vault.original.usage);
         if !self.quota.reserve(store, growth).await? {
             tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
             return Err(VaultRefusal::VaultsFull.into());
         }
-        // The record of an empty vault expires immediately.
-        let written = update.write(&record, record.is_empty().then_some(now), pages).await?.is_some();
+        let written = tx.commit().await?;
         let unused = if written { vault.original.usage.saturating_sub(record.usage) } else { growth };
         // If this fails, the next sweep corrects the quota.
         let _ = self.quota.release(store, unused).await;
         Ok(written)
-    }
-
-    /// Builds the vault's root record and the encrypted storage page updates to commit with it.
-    fn seal(
-        &self,
-        keys: &VaultKeys,
-        vault: &Vault,
-        now: Timestamp,
-    ) -> Result<(VaultRecord, SideEffects), InternalError> {
-        let entropy = &*self.backend.entropy;
-        let PageChanges { record, new, obsolete } =
-            vault.contents.clone().paginate(&vault.original.pages, now, entropy);
-        let mut records = Vec::with_capacity(new.len() + obsolete.len());
-        for (number, entries) in new {
-            let key = keys.page(number);
-            let sealed = self.backend.records.seal(&key, &entries)?;
-            records.push((key, Some(sealed)));
-        }
-        records.extend(obsolete.into_iter().map(|number| (keys.page(number), None)));
-        Ok((record, SideEffects { records, ..SideEffects::default() }))
-    }
-
-    fn keys(&self, user: &UserHash) -> VaultKeys {
-        VaultKeys { slot: self.backend.lookup.name(VAULT, user.expose()) }
     }
 
     async fn count_new_vault(&self, network: Network, now: Timestamp) -> Result<()> {

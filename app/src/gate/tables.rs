@@ -1,0 +1,29 @@
+//! The store keys of the gate, and the associated data of its encrypted tokens.
+
+use postern_core::engine::RecordKey;
+use postern_core::port::Key;
+use postern_core::seal::LookupKey;
+
+use super::tokens::{Grant, Pass, Ticket};
+
+const GATE: &str = "gate";
+
+/// What a one-time code is exchanged for.
+pub(super) fn code(lookup: &LookupKey, code: &str) -> RecordKey<Grant> {
+    RecordKey::new(lookup.name("gate code", code), "gate-code")
+}
+
+/// The associated data of the gate cookie for a domain.
+pub(super) fn pass(domain: &str) -> RecordKey<Pass> {
+    RecordKey::new(GATE, format_args!("gate-pass/{domain}"))
+}
+
+/// Identifies the value of a gate cookie in the cache of decrypted ones. It is never stored.
+pub(super) fn cached_pass(domain: &str, value: &str) -> Key {
+    Key::new(value, domain)
+}
+
+/// The associated data of a ticket.
+pub(super) fn ticket() -> RecordKey<Ticket> {
+    RecordKey::new(GATE, "gate-return")
+}

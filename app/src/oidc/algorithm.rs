@@ -1,0 +1,25 @@
+//! The signature algorithms that an application can choose (RFC 7518 §3.1).
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Algorithm {
+    #[default]
+    Rs256,
+    Es256,
+}
+
+impl Algorithm {
+    pub const ALL: [Self; 2] = [Self::Rs256, Self::Es256];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Rs256 => "RS256",
+            Self::Es256 => "ES256",
+        }
+    }
+
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|algorithm| algorithm.name().eq_ignore_ascii_case(name))
+    }
+}

@@ -1,0 +1,45 @@
+//! What quorums store. Nothing of it is identity data, so it is spread over a Redis Cluster.
+
+use postern_core::engine::RecordKey;
+use postern_core::model::{DrillId, QuorumId};
+use postern_core::port::Key;
+
+use super::drill::Drill;
+use super::records::Session;
+use super::share::Group;
+
+/// A session and the shares that were submitted to it.
+pub(super) fn session(id: &QuorumId) -> RecordKey<Session> {
+    RecordKey::new(id, "quorum")
+}
+
+/// An empty, unencrypted record that outlives a session, to tell an ended one from an unknown one.
+pub(super) fn tombstone(id: &QuorumId) -> Key {
+    Key::new(id, "quorum-over")
+}
+
+/// The session that replaced the shares of a group.
+pub(super) fn retired(group: &Group) -> RecordKey<QuorumId> {
+    RecordKey::new(group_slot(group), "quorum-retired")
+}
+
+/// The custodians of a group and their responses.
+pub(super) fn drill(id: &DrillId) -> RecordKey<Drill> {
+    RecordKey::new(id, "quorum-drill")
+}
+
+/// A rate limit of a session. `owner` is its id, or the hash of a network that uses it.
+pub(super) fn session_window(owner: &str, name: &str) -> Key {
+    Key::new(owner, name)
+}
+
+/// A rate limit of a group, over all its sessions.
+pub(super) fn group_window(group: &Group, name: &str) -> Key {
+    Key::new(group_slot(group), name)
+}
+
+/// Uses the hash commitment and not the group ID, which anyone who has seen a share could reuse to revoke the group.
+fn group_slot(group: &Group) -> QuorumId {
+    let name: [u8; 16] = std::array::from_fn(|i| group.commitment[i]);
+    QuorumId::from(name)
+}
