@@ -3,12 +3,11 @@
 use std::path::PathBuf;
 
 use postern_app::oidc::{Application, ApplicationFields, Source};
+use postern_app::settings::{ConfigErrors, ParseResult, expected};
 use postern_core::model::Secret;
 use toml::de::{DeTable, DeValue};
 
-use super::error::{ConfigErrors, ParseResult, expected};
-use super::schema::Field;
-use super::sources::read_secret;
+use super::files::{TomlFile, read_secret};
 use super::table::ValueReader;
 
 pub(super) const KEY: &str = "apps";
@@ -23,13 +22,13 @@ pub struct ConfiguredApps {
     pub(super) secret_files: Vec<PathBuf>,
 }
 
-pub(super) fn section() -> Field<ConfiguredApps> {
-    Field::new(Vec::new(), |reader| {
-        let mut apps = ConfiguredApps::default();
-        let Some(file) = &reader.file else { return Some(apps) };
+impl ConfiguredApps {
+    /// Reads the applications of the configuration file, and adds their mistakes to `errors`.
+    pub(super) fn read(file: &TomlFile, errors: &mut ConfigErrors) -> Self {
+        let mut apps = Self::default();
         // Syntax errors were reported when the settings were read.
         let root = file.parse(&mut ConfigErrors::default());
-        let mut values = ValueReader { file, errors: &mut reader.errors };
+        let mut values = ValueReader { file, errors };
         for (key, value) in root.iter().filter(|(key, _)| key.get_ref() == KEY) {
             let DeValue::Array(items) = value.get_ref() else {
                 values.error(KEY, key.span().start, "expected [[apps]]");
@@ -42,11 +41,9 @@ pub(super) fn section() -> Field<ConfiguredApps> {
                 }
             }
         }
-        Some(apps)
-    })
-}
+        apps
+    }
 
-impl ConfiguredApps {
     fn add(&mut self, values: &mut ValueReader<'_>, table: &DeTable<'_>, offset: usize) {
         let mut fields = ApplicationFields::default();
         let earlier_errors = values.errors.0.len();

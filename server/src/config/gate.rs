@@ -3,16 +3,17 @@
 use std::time::Duration;
 
 use postern_app::gate::{GateSettings, RemoteUser};
+use postern_app::settings;
+use postern_app::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use postern_core::rules::gate::{
     Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules, is_within,
 };
 use toml::de::{DeTable, DeValue};
 
-use super::error::{ParseResult, expected};
-use super::schema::{Field, Reader, list, optional, setting, settings};
-use super::sources::TomlFile;
+use super::files::TomlFile;
+use super::origin::public_origin;
+use super::parse;
 use super::table::ValueReader;
-use super::{parse, session};
 
 settings! {
     struct GateSection {
@@ -28,7 +29,7 @@ settings! {
 
 pub(super) fn section() -> Field<GateSettings> {
     GateSection::section().validate(|GateSection { file, cookie_domains, remote_user }, reader| {
-        let session_lifetime = session::max_lifetime(reader);
+        let session_lifetime = max_session_lifetime(reader);
         let rules = file.and_then(|file| {
             RulesParser { values: ValueReader { file: &file, errors: &mut reader.errors }, session_lifetime }.parse()
         });
@@ -42,7 +43,7 @@ pub(super) fn section() -> Field<GateSettings> {
 fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
     let restricted = rules.iter().filter(|rule| matches!(rule.access, Access::Restricted(_)));
     let mut hosts: Vec<&str> = restricted.flat_map(|rule| rule.hosts.iter().map(HostPattern::name)).collect();
-    if !hosts.is_empty() && reader.origin().is_some_and(|origin| !origin.is_https()) {
+    if !hosts.is_empty() && public_origin(reader).is_some_and(|origin| !origin.is_https()) {
         reader.error("public_origin", "must be https for the gate's cookie; for development, see `postern dev-cert`");
     }
     for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {

@@ -5,12 +5,13 @@ use std::net::IpAddr;
 use lettre::message::Mailbox;
 use lettre::transport::smtp::client::Certificate;
 use percent_encoding::percent_decode_str;
+use postern_app::settings;
+use postern_app::settings::{Field, ParseResult, Reader, Secrecy, expected, optional};
 use postern_core::model::{EmailAddress, Secret};
 use url::Url;
 
-use super::error::{ParseResult, expected};
+use super::origin::{listen_address, public_origin};
 use super::parse;
-use super::schema::{Field, Reader, Secrecy, optional, settings};
 
 settings! {
     struct MailSection {
@@ -71,15 +72,15 @@ pub(super) fn section() -> Field<Mail> {
         if server.encryption != SmtpEncryption::None && extra_roots.is_none() && !parse::has_system_roots() {
             reader.error("smtp.url", parse::NO_SYSTEM_ROOTS);
         }
-        let ehlo_name = reader.origin()?.host().to_owned();
+        let ehlo_name = public_origin(reader)?.host().to_owned();
         Some(Mail::Smtp(Box::new(SmtpSettings { server, from: from?, extra_roots, ehlo_name })))
     })
 }
 
 /// The demo shows codes to whoever requests them, so it must not be reachable from other machines.
 fn validate_demo(reader: &mut Reader) -> Option<Mail> {
-    let origin = reader.origin()?;
-    let address = reader.address()?;
+    let origin = public_origin(reader)?;
+    let address = listen_address(reader)?;
     let reason = match (origin.is_loopback(), address.ip().to_canonical().is_loopback()) {
         (true, true) => return Some(Mail::Demo),
         (false, _) => format!("for localhost only, not for {origin}"),

@@ -6,12 +6,12 @@ use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
 use data_encoding::{BASE64, HEXLOWER};
+use postern_app::settings::{ParseResult, Reader};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::MasterBytes;
 
-use super::error::ParseResult;
-use super::schema::Reader;
+use super::origin::public_origin;
 
 const KEYGEN_HINT: &str = "generate a key with `openssl rand -base64 32`";
 
@@ -48,7 +48,7 @@ pub(super) fn validate(keys: Option<Vec<MasterBytes>>, reader: &mut Reader) -> O
     if reader.is_set("master_key") || reader.is_set("master_key_file") {
         return keys.map(MasterKeys::Configured);
     }
-    if reader.origin()?.is_loopback() {
+    if public_origin(reader)?.is_loopback() {
         return Some(MasterKeys::Generated);
     }
     let advice = "store a copy separately from your backups";

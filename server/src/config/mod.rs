@@ -1,20 +1,18 @@
 //! The configuration, merged from flags, the environment and a TOML file, and validated as a whole.
 //!
-//! To add a setting, add a field to [`Config`] or to one of its sections. The environment variable, the flag, `--help`
-//! and the table in `docs/configuration.md` are derived from that declaration.
+//! To add a setting, add a field to [`Config`] or to one of its sections, or to [`Settings`] if a use case or a page reads
+//! it. The environment variable, the flag, `--help` and the table in `docs/configuration.md` are derived from that
+//! declaration.
 
 mod apps;
 mod backup;
-mod error;
-mod features;
+mod files;
 mod gate;
 mod mail;
 mod master_keys;
 mod origin;
 mod parse;
 mod redis;
-mod schema;
-mod session;
 mod sources;
 mod table;
 mod tls;
@@ -32,30 +30,26 @@ use ipnet::IpNet;
 use postern_app::admin::Admin;
 use postern_app::branding::{Accent, Branding, Logo};
 use postern_app::gate::GateSettings;
+use postern_app::settings;
+use postern_app::settings::{RawValues, Settings, Source, computed, list, optional, setting};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
-use postern_core::rules::features::Features;
-use postern_core::rules::session_timeouts::SessionTimeouts;
-use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use postern_core::seal::{MasterBytes, PasswordHash};
 
 pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
-pub use error::ConfigErrors;
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 pub use master_keys::{MasterKeyError, MasterKeys};
 pub use origin::PublicOrigin;
 pub(crate) use parse::log_filter;
+pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
 pub use redis::RedisSettings;
 pub(crate) use redis::without_tls;
-pub use schema::{Secrecy, Setting};
 pub use sources::ConfigSources;
 pub(crate) use sources::{DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
 
-use error::Source;
 use parse::{days, duration, integer, one_of, zero_disables};
-use schema::{Field, RawValues, computed, list, optional, setting, settings};
 
 /// The version of Postern, including the commit in a release build.
 pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));
@@ -92,16 +86,8 @@ settings! {
         /// four times that. Behind a trusted proxy, this share limits each client's concurrent requests instead.
         pub max_connections: usize = setting("limits.connections", "2048", integer(8..=65_536)),
         pub connections: ConnectionLimits = ConnectionLimits::section(),
-        /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
-        pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
-        /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
-        /// before are exempt.
-        pub emails_per_hour: Option<u32> =
-            setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
         /// How long to keep serving after a shutdown signal while `/readyz` returns 503: 0s to 10m.
         pub drain: Duration = setting("drain", "0s", duration(0..=600, "s")),
-        /// Name shown on pages, in emails and in authenticator apps.
-        pub portal_name: String = setting("portal.name", "Postern", parse::name(64)),
         /// Front page: `sign-in`, or `walkthrough`, which is otherwise at `/try`. The demo always uses the walkthrough.
         pub front: FrontPage = setting(
             "portal.front",
@@ -112,30 +98,8 @@ settings! {
             .validate(|BrandingSection { logo, accent }, _| Some(Branding { logo, accent })),
         /// Number of time steps that a TOTP code may be early or late: 0 or 1.
         pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
-        /// Support contact, shown verbatim to users who need help.
-        pub support_contact: Option<String> = optional("support.contact", parse::line),
-        /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
-        /// `postern accounts invite`.
-        pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
-        pub features: Features = features::section(),
-        /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
-        /// address. Others get a random one, unless an administrator invites them.
-        pub account_domains: Vec<AllowListEntry> = list("accounts.domains", parse::email_domain),
-        /// Whether people may change their own email address. Default: true with open sign-up, otherwise false.
-        pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),
-        /// Whether people may delete their own account. Default: true with open sign-up, otherwise false.
-        pub allow_deletion: bool = features::self_service("accounts.allow_deletion"),
-        /// Whether an account must add a second factor before it can do anything else.
-        pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
-        pub session_timeouts: SessionTimeouts = session::section(),
-        /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
-        pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
-        /// Retention period of account activity: 1d to 3650d.
-        pub activity_retention: Duration = setting("activity_days", "90d", days(1..=3650)),
-        /// Retention period of the audit log: 1d to 3650d.
-        pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
-        /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
-        pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
+        /// What `postern_app` reads. The fields that are not settings of their own are set when the services are opened.
+        pub settings: Settings = Settings::section(),
         /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
         /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
         pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
@@ -148,14 +112,15 @@ settings! {
         /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
         pub unused_vault_ttl: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
         pub gate: GateSettings = gate::section(),
-        pub apps: ConfiguredApps = apps::section(),
+        /// The `[[apps]]` tables, which are not settings. [`Self::load`] reads them.
+        pub apps: ConfiguredApps = computed(|_| ConfiguredApps::default()),
         pub backup: Option<BackupSettings> = backup::section(),
         /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
         pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
         /// IP address and port for Prometheus `/metrics`, which is unauthenticated. If unset, metrics are disabled.
         pub metrics_address: Option<SocketAddr> =
             optional("metrics.address", parse::socket_address).validate(|metrics, reader| {
-                if metrics == reader.address() && metrics.is_some_and(|metrics| metrics.port() != 0) {
+                if metrics == origin::listen_address(reader) && metrics.is_some_and(|metrics| metrics.port() != 0) {
                     reader.error("metrics.address", "must differ from address");
                 }
                 Some(metrics)
@@ -255,13 +220,18 @@ impl Config {
     ///
     /// Returns every unknown, invalid, missing or conflicting setting and every unreadable file.
     pub fn load(sources: &ConfigSources) -> Result<Self, ConfigErrors> {
-        let mut reader = sources::merge(sources, &SETTINGS);
-        Self::section().read(&mut reader).filter(|_| reader.errors.0.is_empty()).ok_or(reader.errors)
+        let (mut reader, file) = sources::merge(sources, &SETTINGS);
+        let config = Self::section().read(&mut reader);
+        let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
+        match config {
+            Some(config) if reader.errors.0.is_empty() => Ok(Self { apps, ..config }),
+            _ => Err(reader.errors),
+        }
     }
 
     /// Loads only the public origin, ignoring errors in other settings.
     pub(crate) fn public_origin(sources: &ConfigSources) -> Result<PublicOrigin, ConfigErrors> {
-        let mut reader = sources::merge(sources, &SETTINGS);
+        let (mut reader, _) = sources::merge(sources, &SETTINGS);
         reader.errors.0.clear();
         reader.parse("public_origin", PublicOrigin::parse).ok_or(reader.errors)
     }

@@ -1,10 +1,20 @@
 //! The public origin: the address that browsers use, and to which security keys are bound.
 
 use std::fmt;
+use std::net::SocketAddr;
 
+use postern_app::settings::{Reader, expected};
 use url::Url;
 
-use super::error::expected;
+/// Returns the public origin for validating other settings, or `None` if it is invalid.
+pub(super) fn public_origin(reader: &Reader) -> Option<PublicOrigin> {
+    PublicOrigin::parse(reader.text("public_origin")?).ok()
+}
+
+/// Returns the listen address for validating other settings, or `None` if it is invalid.
+pub(super) fn listen_address(reader: &Reader) -> Option<SocketAddr> {
+    reader.text("address")?.parse().ok()
+}
 
 /// An origin as `scheme://host[:port]`, without the port where it is the scheme's default.
 #[derive(Clone, Debug, PartialEq, Eq)]

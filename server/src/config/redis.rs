@@ -3,11 +3,11 @@
 use std::path::PathBuf;
 use std::time::Duration;
 
+use postern_app::settings;
+use postern_app::settings::{Field, ParseResult, expected, optional, setting};
 use postern_core::model::Secret;
 
-use super::error::{ParseResult, expected};
 use super::parse::{self, duration, integer};
-use super::schema::{Field, optional, setting, settings};
 
 settings! {
     #[derive(Clone, Debug)]

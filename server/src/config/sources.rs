@@ -1,23 +1,17 @@
 //! Merges defaults, the configuration file, the environment, flags and secret files into raw values.
 
-use std::fs::OpenOptions;
-use std::io::{self, Read as _};
 use std::net::IpAddr;
-use std::os::unix::fs::OpenOptionsExt as _;
 use std::path::{Path, PathBuf};
 
-use nix::fcntl::OFlag;
-use postern_core::model::Secret;
-use toml::de::{DeInteger, DeTable, DeValue};
+use postern_app::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
+use toml::de::{DeTable, DeValue};
 
-use super::apps;
-use super::error::{ConfigErrors, ParseResult, Source};
-use super::schema::{Reader, Secrecy, Setting, VARIABLE_PREFIX};
+use super::files::{TomlFile, decimal, read_secret};
+use super::{apps, origin};
 
 /// Default configuration file, relative to the working directory.
 pub(crate) const DEFAULT_FILE: &str = "postern.toml";
 pub(crate) const FILE_VARIABLE: &str = "POSTERN_CONFIG";
-const MAX_SECRET_BYTES: u64 = 64 * 1024;
 
 /// The sources of the configuration, unparsed. Not `Debug`, since they may hold secrets.
 #[derive(Clone, Default)]
@@ -61,21 +55,23 @@ impl ConfigSources {
     }
 }
 
-/// Merges the sources: flags override the environment, which overrides the file, which overrides the defaults.
-pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> Reader {
+/// Merges the sources: flags override the environment, which overrides the file, which overrides the defaults. Also
+/// returns the file, for its tables that are not settings.
+pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (Reader, Option<TomlFile>) {
     let mut merger = Merger { settings, reader: Reader::default() };
     for setting in settings {
         if let Some(default) = setting.default {
             merger.set(setting, default, Source::Default);
         }
     }
+    let mut config_file = None;
     if let Some((path, source)) = sources.file() {
         match TomlFile::read(&path) {
             Ok(file) => {
                 let table = file.parse(&mut merger.reader.errors);
                 merger.add_table(&file, "", &table);
                 drop(table);
-                merger.reader.file = Some(file);
+                config_file = Some(file);
             }
             Err(message) => merger.reader.errors.add("config", &source, message),
         }
@@ -95,11 +91,12 @@ pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> Re
         reader.errors.add(name, &Source::Variable(name.clone()), "value is not UTF-8");
     }
     // The default origin follows the port of the listen address.
-    if let Some(address) = reader.address().filter(|address| address.port() != 0 && !reader.is_set("public_origin")) {
+    let address = origin::listen_address(&reader);
+    if let Some(address) = address.filter(|address| address.port() != 0 && !reader.is_set("public_origin")) {
         let origin = format!("http://localhost:{}", address.port());
         reader.values.insert("public_origin", (origin.into(), Source::Default));
     }
-    reader
+    (reader, config_file)
 }
 
 struct Merger {
@@ -190,22 +187,6 @@ impl Merger {
     }
 }
 
-pub(super) fn read_secret(path: &str) -> io::Result<Secret<String>> {
-    // Opening a pipe without a writer would block forever.
-    let file = OpenOptions::new().read(true).custom_flags(OFlag::O_NONBLOCK.bits()).open(path)?;
-    if !file.metadata()?.is_file() {
-        return Err(io::Error::other("not a regular file"));
-    }
-    let text = Secret::new(io::read_to_string(file.take(MAX_SECRET_BYTES + 1))?);
-    if text.expose().len() as u64 > MAX_SECRET_BYTES {
-        return Err(io::ErrorKind::FileTooLarge.into());
-    }
-    if text.expose().trim().is_empty() {
-        return Err(io::Error::other("file is empty"));
-    }
-    Ok(text)
-}
-
 /// Formats the error for an unknown name, and suggests a similar known one.
 fn unknown_setting(name: &str, known: impl Iterator<Item = String>) -> String {
     let closest = known.map(|known| (strsim::damerau_levenshtein(name, &known), known)).min();
@@ -238,34 +219,6 @@ fn is_service_link(name: &str, value: &str) -> bool {
     has_link_name && (is_number || is_address || is_url || is_protocol(value))
 }
 
-/// A TOML file whose errors are reported with line numbers.
-pub(super) struct TomlFile {
-    pub path: PathBuf,
-    text: String,
-}
-
-impl TomlFile {
-    pub fn read(path: &Path) -> ParseResult<Self> {
-        let text = std::fs::read_to_string(path).map_err(|error| format!("cannot read {}: {error}", path.display()))?;
-        Ok(Self { path: path.to_owned(), text })
-    }
-
-    /// Returns the top-level table. It is empty after a syntax error, which makes the rest unreliable.
-    pub fn parse(&self, errors: &mut ConfigErrors) -> DeTable<'_> {
-        let (table, syntax_errors) = DeTable::parse_recoverable(&self.text);
-        for error in &syntax_errors {
-            errors.add("syntax", &self.source(error.span().map_or(0, |span| span.start)), error.message());
-        }
-        if syntax_errors.is_empty() { table.into_inner() } else { DeTable::default() }
-    }
-
-    /// Converts a byte offset to a file and line location.
-    pub fn source(&self, offset: usize) -> Source {
-        let line = 1 + self.text.get(..offset).unwrap_or_default().matches('\n').count();
-        Source::File { path: self.path.clone(), line }
-    }
-}
-
 /// Converts a value to the syntax of environment variables. Every setting accepts a string. Integers are accepted if
 /// the default is a number or a duration, and booleans if it is a boolean.
 fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
@@ -290,12 +243,6 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
         _ => "a string",
     };
     Err(format!("expected {expected}, got type {}", value.type_str()))
-}
-
-/// Formats an integer of any base in decimal notation.
-pub(super) fn decimal(number: &DeInteger<'_>) -> ParseResult<String> {
-    let value = i64::from_str_radix(number.as_str(), number.radix());
-    value.map(|value| value.to_string()).map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 
+use postern_app::settings::{ConfigErrors, ParseResult};
 use toml::Spanned;
 use toml::de::DeValue;
 
-use super::error::{ConfigErrors, ParseResult};
-use super::sources::{TomlFile, decimal};
+use super::files::{TomlFile, decimal};
 
 pub(super) type Value<'a> = Spanned<DeValue<'a>>;
 

@@ -3,10 +3,12 @@
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
+use postern_app::settings;
+use postern_app::settings::{Field, Reader, optional, setting};
 use postern_core::model::EmailAddress;
 
+use super::origin::public_origin;
 use super::parse;
-use super::schema::{Field, Reader, optional, setting, settings};
 
 settings! {
     // The certificate files need not exist: systemd credentials are visible to the service, but not to commands.
@@ -65,7 +67,7 @@ pub(super) fn section() -> Field<Option<TlsSettings>> {
 
 fn validate(section: TlsSection, reader: &mut Reader) -> Option<TlsSettings> {
     let TlsSection { certificate, key, contact, directory, ca_file, redirect } = section;
-    let origin = reader.origin()?;
+    let origin = public_origin(reader)?;
     if !origin.is_https() {
         reader.error("public_origin", "must be https when TLS is configured");
     }

@@ -146,10 +146,10 @@ fn empty_and_short_secrets_are_rejected() {
 #[test]
 fn email_rate_limits_accept_only_integers_in_range() {
     let config = load(&[]).expect("valid defaults");
-    assert_eq!((config.emails_per_network, config.emails_per_hour), (20, Some(10_000)));
+    assert_eq!((config.settings.emails_per_network, config.settings.emails_per_hour), (20, Some(10_000)));
     let both = [("POSTERN_LIMITS_EMAILS_PER_NETWORK", "200"), ("POSTERN_LIMITS_EMAILS_PER_HOUR", "0")];
     let config = load(&both).expect("a valid configuration");
-    assert_eq!((config.emails_per_network, config.emails_per_hour), (200, None));
+    assert_eq!((config.settings.emails_per_network, config.settings.emails_per_hour), (200, None));
     for text in ["0", "-1", "many", "10001"] {
         assert!(load_error(&[("POSTERN_LIMITS_EMAILS_PER_NETWORK", text)]).contains("from 1 to 10000"), "{text}");
     }

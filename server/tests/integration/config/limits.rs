@@ -22,7 +22,7 @@ fn vault_max_bytes_accepts_only_integers_in_range() {
 fn durations_accept_units_and_bare_numbers_within_their_range() {
     for (drain, activity) in [("90", "14"), ("'1m 30s'", "'2weeks'"), ("'90s'", "'336h'")] {
         let config = load_file(&format!("drain = {drain}\nactivity_days = {activity}"), variables(&[])).expect(drain);
-        assert_eq!((config.drain.as_secs(), config.activity_retention.as_secs()), (90, 14 * 86_400));
+        assert_eq!((config.drain.as_secs(), config.settings.activity_retention.as_secs()), (90, 14 * 86_400));
     }
     for text in ["601", "11m", "-1", "99999999999", "soon"] {
         assert!(load_error(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
@@ -53,8 +53,8 @@ fn unused_vaults_expire_only_if_configured() {
 fn session_timeouts_need_a_unit_and_idle_timeout_cannot_exceed_lifetime() {
     const IDLE: &str = "POSTERN_SESSION_IDLE_TIMEOUT";
     const LIFETIME: &str = "POSTERN_SESSION_MAX_LIFETIME";
-    assert_eq!(load(&[]).expect("a valid configuration").session_timeouts, SessionTimeouts::default());
-    let timeouts = load(&[(IDLE, "5m"), (LIFETIME, "30d")]).expect("a valid configuration").session_timeouts;
+    assert_eq!(load(&[]).expect("a valid configuration").settings.session_timeouts, SessionTimeouts::default());
+    let timeouts = load(&[(IDLE, "5m"), (LIFETIME, "30d")]).expect("a valid configuration").settings.session_timeouts;
     assert_eq!((timeouts.idle.as_secs(), timeouts.max_lifetime.as_secs()), (300, 30 * 86_400));
     for name in [IDLE, LIFETIME] {
         for text in ["12", "0", "299s", "31d", "never"] {

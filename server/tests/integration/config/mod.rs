@@ -81,7 +81,7 @@ fn default_config_is_demo_mode_on_localhost() {
     assert_eq!(config.address.to_string(), "127.0.0.1:3000");
     assert_eq!(config.public_origin.as_str(), "http://localhost:3000");
     assert_eq!(config.data_dir, PathBuf::from("data"));
-    assert_eq!((config.portal_name.as_str(), config.totp_skew), ("Postern", 1));
+    assert_eq!((config.settings.name.as_str(), config.totp_skew), ("Postern", 1));
     assert!(config.redis_url.is_none() && config.trusted_proxies.is_empty());
 }
 
@@ -93,8 +93,8 @@ fn precedence_is_flag_then_environment_then_file_then_default() {
     sources.file = Some(file);
     sources.flags = vec![("portal.name", "Flag".to_owned())];
     let config = Config::load(&sources).expect("a valid configuration");
-    assert_eq!(config.portal_name, "Flag");
-    assert_eq!(config.support_contact.as_deref(), Some("Room 8"));
+    assert_eq!(config.settings.name, "Flag");
+    assert_eq!(config.settings.support.as_deref(), Some("Room 8"));
     assert_eq!(config.totp_skew, 0);
     let effective = config.effective();
     for line in ["Flag  [flag --portal-name]", "Room 8  [environment POSTERN_SUPPORT_CONTACT]", "p.toml line 4]"] {
@@ -113,14 +113,17 @@ fn empty_variable_or_flag_does_not_override_the_file() {
     sources.flags = vec![("totp.skew", String::new())];
     let file = "sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0\naccounts.allow_deletion = true";
     let config = load_file(file, sources).expect("valid");
-    assert!(config.allow_deletion);
-    assert_eq!((config.sign_up, config.require_second_factor, config.totp_skew), (SignUp::Closed, true, 0));
+    assert!(config.settings.allow_deletion);
+    assert_eq!(
+        (config.settings.sign_up, config.settings.require_second_factor, config.totp_skew),
+        (SignUp::Closed, true, 0)
+    );
 }
 
 #[test]
 fn empty_sign_up_list_allows_nobody() {
     for text in ["sign_up = []", "sign_up = ''", "sign_up = [' ']"] {
-        assert_eq!(load_file(text, variables(&[])).expect(text).sign_up, SignUp::Listed(Vec::new()), "{text}");
+        assert_eq!(load_file(text, variables(&[])).expect(text).settings.sign_up, SignUp::Listed(Vec::new()), "{text}");
     }
 }
 

@@ -3,7 +3,8 @@
 use postern_core::rules::features::{Availability, Features};
 
 use super::parse::{self, one_of};
-use super::schema::{Field, Reader, optional, settings};
+use super::schema::{Field, Reader, optional};
+use crate::settings;
 
 settings! {
     struct FeaturesSection {
@@ -39,5 +40,5 @@ fn availability(name: &'static str) -> Field<Availability> {
 }
 
 fn is_sign_up_open(reader: &Reader) -> bool {
-    reader.text("sign_up") == Some("open")
+    reader.text("sign_up").is_none_or(|text| text == "open")
 }

@@ -5,7 +5,8 @@ use std::time::Duration;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use super::error::{ParseResult, expected};
-use super::schema::{Field, Reader, setting, settings};
+use super::schema::{Field, Reader, setting};
+use crate::settings;
 
 const IDLE_TIMEOUT: &str = "session.idle_timeout";
 const MAX_LIFETIME: &str = "session.max_lifetime";
@@ -32,7 +33,7 @@ pub(super) fn section() -> Field<SessionTimeouts> {
 }
 
 /// Returns the maximum session lifetime for validating other settings, or `None` if it is invalid.
-pub(super) fn max_lifetime(reader: &Reader) -> Option<Duration> {
+pub fn max_lifetime(reader: &Reader) -> Option<Duration> {
     timeout(reader.text(MAX_LIFETIME)?).ok()
 }
 

@@ -7,13 +7,13 @@ use std::fmt::Display;
 use postern_core::model::Secret;
 
 use super::error::{ConfigErrors, ParseResult, Source};
-use super::origin::PublicOrigin;
-use super::sources::TomlFile;
 
-pub(super) const VARIABLE_PREFIX: &str = "POSTERN_";
+/// What the names of all environment variables begin with.
+pub const VARIABLE_PREFIX: &str = "POSTERN_";
 
 /// Declares a struct of settings. Each field is initialised by a [`Field`], and its doc comment is its help text. The
 /// generated `section()` returns the whole struct as a `Field`, so structs nest.
+#[macro_export]
 macro_rules! settings {
     (
         $(#[$attribute:meta])*
@@ -27,10 +27,11 @@ macro_rules! settings {
         }
 
         impl $name {
-            fn section() -> Field<Self> {
+            /// Returns the settings of this struct, and their parser.
+            $visibility fn section() -> $crate::settings::Field<Self> {
                 let mut settings = Vec::new();
                 $(let $field = $declaration.register(concat!($($help),*), &mut settings);)*
-                Field::new(settings, move |reader| {
+                $crate::settings::Field::new(settings, move |reader| {
                     // Reads every field before giving up, so that all errors are reported together.
                     $(let $field = $field.read(reader);)*
                     Some(Self { $($field: $field?),* })
@@ -39,7 +40,6 @@ macro_rules! settings {
         }
     };
 }
-pub(super) use settings;
 
 /// Whether a value is confidential. A confidential setting `x` is never printed, and can be read from a file named by
 /// `x_file`.
@@ -63,11 +63,11 @@ pub struct Setting {
     pub default: Option<&'static str>,
     pub secrecy: Secrecy,
     /// For `x_file`, the name of the confidential setting `x`.
-    pub(super) file_for: Option<String>,
+    pub file_for: Option<String>,
     /// Whether the value is a comma-separated list, or an array in the file.
-    pub(super) is_list: bool,
+    pub is_list: bool,
     /// Whether the file may have a boolean, although the default is not one.
-    pub(super) is_boolean: bool,
+    pub is_boolean: bool,
 }
 
 impl Setting {
@@ -85,13 +85,14 @@ impl Setting {
 type ReadFn<T> = Box<dyn Fn(&mut Reader) -> Option<T>>;
 
 /// A configuration struct field: the settings it reads, and their parser.
-pub(super) struct Field<T> {
+#[must_use]
+pub struct Field<T> {
     pub settings: Vec<Setting>,
     read: ReadFn<T>,
 }
 
 /// Declares a setting with a default.
-pub(super) fn setting<T: 'static>(
+pub fn setting<T: 'static>(
     name: &'static str,
     default: &'static str,
     parse: impl Fn(&str) -> ParseResult<T> + 'static,
@@ -102,16 +103,13 @@ pub(super) fn setting<T: 'static>(
 }
 
 /// Declares a setting without a default.
-pub(super) fn optional<T: 'static>(
-    name: &'static str,
-    parse: impl Fn(&str) -> ParseResult<T> + 'static,
-) -> Field<Option<T>> {
+pub fn optional<T: 'static>(name: &'static str, parse: impl Fn(&str) -> ParseResult<T> + 'static) -> Field<Option<T>> {
     let setting = Setting { name: name.to_owned(), ..Setting::default() };
     Field::new(vec![setting], move |reader| Some(reader.parse(name, &parse)))
 }
 
 /// Declares a list that is empty by default. `parse` parses one item.
-pub(super) fn list<T: 'static>(name: &'static str, parse: fn(&str) -> ParseResult<T>) -> Field<Vec<T>> {
+pub fn list<T: 'static>(name: &'static str, parse: fn(&str) -> ParseResult<T>) -> Field<Vec<T>> {
     let parse_all = move |text: &str| split_list(text).map(parse).collect::<ParseResult<Vec<T>>>();
     optional(name, parse_all).allow_array().validate(|items, _| Some(items.unwrap_or_default()))
 }
@@ -121,7 +119,7 @@ pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
 }
 
 /// Declares a field that is not configurable.
-pub(super) fn computed<T: 'static>(value: fn(&Reader) -> T) -> Field<T> {
+pub fn computed<T: 'static>(value: fn(&Reader) -> T) -> Field<T> {
     Field::new(Vec::new(), move |reader| Some(value(reader)))
 }
 
@@ -172,21 +170,20 @@ impl<T: 'static> Field<T> {
         (self.read)(reader)
     }
 
+    /// Returns the value that results if nothing is configured.
     pub fn default_value(&self) -> T {
         self.read(&mut Reader::default()).expect("defaults are valid")
     }
 }
 
 /// The unparsed value and the source of each setting, by name.
-pub(super) type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
+pub type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
 
 /// Parses raw values and collects the errors.
 #[derive(Default)]
-pub(super) struct Reader {
+pub struct Reader {
     pub values: RawValues,
     pub errors: ConfigErrors,
-    /// The configuration file, for its tables that are not settings.
-    pub file: Option<TomlFile>,
     /// Service discovery variables that happen to have our prefix.
     pub ignored_variables: Vec<String>,
 }
@@ -215,15 +212,5 @@ impl Reader {
         if self.is_set(other) && !self.is_set(name) {
             self.error(name, format!("required with {other}"));
         }
-    }
-
-    /// Returns the public origin for validating other settings, or `None` if it is invalid.
-    pub fn origin(&self) -> Option<PublicOrigin> {
-        PublicOrigin::parse(self.text("public_origin")?).ok()
-    }
-
-    /// Returns the listen address for validating other settings, or `None` if it is invalid.
-    pub fn address(&self) -> Option<std::net::SocketAddr> {
-        self.text("address")?.parse().ok()
     }
 }

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 
 /// Where a value came from.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Source {
+pub enum Source {
     Default,
     File { path: PathBuf, line: usize },
     Variable(String),
@@ -29,15 +29,15 @@ impl Display for Source {
 pub struct ConfigErrors(pub Vec<String>);
 
 impl ConfigErrors {
-    pub(super) fn add(&mut self, key: &str, source: &Source, message: impl Display) {
+    pub fn add(&mut self, key: &str, source: &Source, message: impl Display) {
         self.0.push(format!("{key} ({source}): {message}"));
     }
 }
 
 /// The result of parsing one value. The error is a message for the operator.
-pub(super) type ParseResult<T> = Result<T, String>;
+pub type ParseResult<T> = Result<T, String>;
 
 /// Formats the error for an invalid value. Must not be used for secrets.
-pub(super) fn expected(description: impl Display, actual: &str) -> String {
+pub fn expected(description: impl Display, actual: &str) -> String {
     format!("expected {description}, got {actual:?}")
 }

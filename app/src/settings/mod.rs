@@ -1,0 +1,78 @@
+//! The settings that use cases and pages read, and the [`settings!`](crate::settings!) macro that declares them. The server
+//! declares its own with the same macro, and reads the values of both from the file, the environment and flags.
+
+mod error;
+mod features;
+pub mod parse;
+mod schema;
+mod session;
+
+use std::time::Duration;
+
+use postern_core::rules::features::Features;
+use postern_core::rules::session_timeouts::SessionTimeouts;
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+
+pub use error::{ConfigErrors, ParseResult, Source, expected};
+pub use schema::{Field, RawValues, Reader, Secrecy, Setting, VARIABLE_PREFIX, computed, list, optional, setting};
+pub use session::max_lifetime as max_session_lifetime;
+
+use crate::branding::Branding;
+use parse::{days, integer, zero_disables};
+
+crate::settings! {
+    /// The settings of a portal. The doc comment of a setting is its help text. The server derives the `computed` fields
+    /// from its own settings.
+    #[derive(Clone, Debug)]
+    pub struct Settings {
+        /// `scheme://host[:port]`, for links in emails.
+        pub origin: String = computed(|_| "http://localhost:3000".to_owned()),
+        /// Whether emails go to the demo outbox instead of a mail server.
+        pub is_demo: bool = computed(|_| false),
+        /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
+        pub is_store_shared: bool = computed(|_| false),
+        /// The expected store ID. If set, opening a different or empty store fails.
+        pub expected_store: Option<String> = computed(|_| None::<String>),
+        pub branding: Branding = computed(|_| Branding::default()),
+        /// Name shown on pages, in emails and in authenticator apps.
+        pub name: String = setting("portal.name", "Postern", parse::name(64)),
+        /// Support contact, shown verbatim to users who need help.
+        pub support: Option<String> = optional("support.contact", parse::line),
+        /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
+        /// `postern accounts invite`.
+        pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
+        pub features: Features = features::section(),
+        /// Your organisation's email domains, besides those in `sign_up`. People there get a user name from their
+        /// address. Others get a random one, unless an administrator invites them.
+        pub domains: Vec<AllowListEntry> = list("accounts.domains", parse::email_domain),
+        /// Whether people may change their own email address. Default: true with open sign-up, otherwise false.
+        pub allow_address_change: bool = features::self_service("accounts.allow_address_change"),
+        /// Whether people may delete their own account. Default: true with open sign-up, otherwise false.
+        pub allow_deletion: bool = features::self_service("accounts.allow_deletion"),
+        /// Whether an account must add a second factor before it can do anything else.
+        pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
+        pub session_timeouts: SessionTimeouts = session::section(),
+        /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
+        pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
+        /// Retention period of account activity: 1d to 3650d.
+        pub activity_retention: Duration = setting("activity_days", "90d", days(1..=3650)),
+        /// Retention period of the audit log: 1d to 3650d.
+        pub audit_retention: Duration = setting("audit.retention", "400d", days(1..=3650)),
+        /// Size of the audit log at which its oldest events are dropped, in bytes: 64 KiB to 1 TiB.
+        pub audit_max_bytes: u64 = setting("audit.max_bytes", "268435456", integer(1 << 16..=1 << 40)),
+        /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
+        pub unused_account_ttl: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
+        /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
+        pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
+        /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
+        /// before are exempt.
+        pub emails_per_hour: Option<u32> =
+            setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
+    }
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self::section().default_value()
+    }
+}

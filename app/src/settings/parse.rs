@@ -1,0 +1,97 @@
+//! Parsers for setting values. Input is already trimmed.
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+use std::str::FromStr;
+use std::time::Duration;
+
+use postern_core::model::typed_text::{NameError, display_name};
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+
+use super::error::{ParseResult, expected};
+use super::schema::split_list;
+
+/// Parses with [`FromStr`]. `description` describes a valid value.
+pub fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> ParseResult<T> {
+    move |text| text.parse().map_err(|_| expected(description, text))
+}
+
+pub fn integer<T: FromStr + PartialOrd + Display>(range: RangeInclusive<T>) -> impl Fn(&str) -> ParseResult<T> {
+    move |text| {
+        let number = text.trim().parse().ok().filter(|number| range.contains(number));
+        number.ok_or_else(|| expected(format!("an integer from {} to {}", range.start(), range.end()), text))
+    }
+}
+
+pub fn one_of<T: Copy, const N: usize>(choices: [(&'static str, T); N]) -> impl Fn(&str) -> ParseResult<T> {
+    move |text| {
+        let choice = choices.iter().find(|(name, _)| *name == text);
+        choice.map(|(_, value)| *value).ok_or_else(|| expected(choices.map(|(name, _)| name).join(" or "), text))
+    }
+}
+
+/// Parses a duration such as `90s` or `1h 30m`. `unit` applies to `range` and to a number without a unit.
+pub fn duration(range: RangeInclusive<u32>, unit: &'static str) -> impl Fn(&str) -> ParseResult<Duration> {
+    let (min, max) = range.into_inner();
+    let with_unit = move |number: u32| humantime::parse_duration(&format!("{number}{unit}")).ok();
+    move |text| {
+        let duration = text.parse().map_or_else(|_| humantime::parse_duration(text).ok(), with_unit);
+        let valid = duration.filter(|_| (with_unit(min)..=with_unit(max)).contains(&duration));
+        valid.ok_or_else(|| expected(format!("a duration from {min}{unit} to {max}{unit}"), text))
+    }
+}
+
+/// Parses a duration that must be a whole number of days.
+pub fn days(range: RangeInclusive<u32>) -> impl Fn(&str) -> ParseResult<Duration> {
+    let parse = duration(range, "d");
+    move |text| {
+        let duration = parse(text)?;
+        let is_whole_days = duration.as_nanos().is_multiple_of(Duration::from_hours(24).as_nanos());
+        if is_whole_days { Ok(duration) } else { Err(expected("a whole number of days", text)) }
+    }
+}
+
+/// Maps zero to `None`.
+pub fn zero_disables<T: Default + PartialEq>(
+    parse: impl Fn(&str) -> ParseResult<T>,
+) -> impl Fn(&str) -> ParseResult<Option<T>> {
+    move |text| Ok(Some(parse(text)?).filter(|value| *value != T::default()))
+}
+
+/// Parses one line of text, which may be empty.
+///
+/// # Errors
+/// Fails if it has more than 300 characters or a control character.
+pub fn line(text: &str) -> ParseResult<String> {
+    match display_name(text, 300) {
+        Ok(line) => Ok(line),
+        Err(NameError::Empty) => Ok(String::new()),
+        Err(_) => Err("expected one line of at most 300 characters, without control characters".to_owned()),
+    }
+}
+
+/// Parses a name without a colon, which is a separator in `otpauth://` labels and in HTTP Basic (RFC 7617 §2).
+pub fn name(max_chars: usize) -> impl Fn(&str) -> ParseResult<String> {
+    move |text| {
+        let name = Some(line(text)?).filter(|name| !name.contains(':') && name.chars().count() <= max_chars);
+        name.ok_or_else(|| expected(format!("at most {max_chars} characters without a colon"), text))
+    }
+}
+
+pub(super) fn sign_up(text: &str) -> ParseResult<SignUp> {
+    let entry = |item: &str| {
+        // A single word is more likely a misspelt keyword than a domain.
+        let entry = AllowListEntry::parse(item).ok().filter(|_| item.contains('.'));
+        entry.ok_or_else(|| expected("open, closed, or a list of email addresses and domains", item))
+    };
+    match text {
+        "open" => Ok(SignUp::Open),
+        "closed" => Ok(SignUp::Closed),
+        list => split_list(list).map(entry).collect::<ParseResult<_>>().map(SignUp::Listed),
+    }
+}
+
+pub(super) fn email_domain(text: &str) -> ParseResult<AllowListEntry> {
+    let domain = AllowListEntry::parse(text).ok().filter(|entry| matches!(entry, AllowListEntry::Domain(_)));
+    domain.ok_or_else(|| expected("a domain such as example.org", text))
+}
