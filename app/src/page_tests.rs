@@ -372,9 +372,7 @@ fn pages_match_snapshots() {
 #[test]
 fn form_path_constants_match_registered_server_functions() {
     use crate::ui::path::*;
-    let sessions = [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE];
-    let accounts = [DELETE_ACCOUNT, NEW_RECOVERY_CODES];
-    for path in sessions.into_iter().chain(accounts) {
+    for path in [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE, NEW_RECOVERY_CODES] {
         assert!(leptos::server_fn::axum::server_fn_paths().any(|(declared, _)| declared == path), "{path}");
     }
 }

@@ -47,44 +47,52 @@ pub struct RouterConfig<'a> {
 /// Returns the routes of all features that are not turned off.
 fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let RouterConfig { config, services, factors, .. } = dependencies;
+    let features = config.settings.features;
     let clients = services.clients.clone().with_gateway_key(config.gateway_key.clone());
-    let quorum = Quorum::new(services.backend.clone(), services.users.audit.clone());
+    let quorum = Quorum::new(services.backend.clone(), services.audit.clone());
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
-        factors.routes(&services.users),
+        factors.routes(&services.users, features.walkthrough),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        account::routes(&services.accounts, services.gate.clone(), services.oidc.clone()),
+        account::routes(
+            &services.accounts,
+            services.reports.clone(),
+            services.notes.clone(),
+            services.gate.clone(),
+            services.oidc.clone(),
+        ),
         hardware_tokens::routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
         admin::routes(&services.admin, Arc::clone(&dependencies.process)),
-        unless_off(config.features.clients, clients::routes(clients, services.email_codes.clone())),
-        unless_off(config.features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
-        unless_off(config.features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
-        walkthrough::routes(services.users.clone()),
+        unless_off(features.clients, clients::routes(clients, services.email_codes.clone())),
+        unless_off(features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
+        unless_off(features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
+        walkthrough::routes(services.users.clone(), features.walkthrough),
     ]);
     if services.backend.settings.is_demo { services.demo.attach(routes) } else { routes }.provide(factors.clone())
 }
 
 /// Returns all routes behind the edge service.
 pub fn router(dependencies: RouterConfig<'_>) -> Router {
-    let features = features(&dependencies);
+    let routes = features(&dependencies);
     let RouterConfig { config, services, sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
     let (asset_routes, assets) = assets::routes(&config.branding);
-    let is_walkthrough_public = config.features.walkthrough == Availability::Everyone;
+    let features = config.settings.features;
+    let is_walkthrough_public = features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);
-    let site = SiteData::new(&services.users, assets, walkthrough_is_home);
+    let site = SiteData::new(Arc::clone(&services.backend), services.users.clone(), assets, walkthrough_is_home);
     let gate = services.gate.clone();
     let proxies = Proxies::new(&config.trusted_proxies);
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
-    let vault_api = (config.features.vault != Availability::Off).then(|| vault::api::routes().with_state(vaults));
+    let vault_api = (features.vault != Availability::Off).then(|| vault::api::routes().with_state(vaults));
     let routes = vault_api
         .map(|routes| openapi.register(routes))
         .unwrap_or_default()
         .merge(openapi.register(gate::api::routes().with_state(forward_auth)))
-        .merge(openapi.register(features.into_router()))
+        .merge(openapi.register(routes.into_router()))
         .merge(operators.map(|operators| openapi.register(admin::status_api::routes(operators))).unwrap_or_default())
         .merge(openapi.register(health::routes(health)))
         .merge(asset_routes)

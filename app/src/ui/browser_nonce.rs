@@ -4,17 +4,12 @@
 //! then authorises with her key, or values that look like her own. A nonce is new for every note, because a thief may
 //! have copied all cookies that existed before.
 
-use std::time::Duration;
-
 use data_encoding::BASE64URL_NOPAD;
 use http::HeaderValue;
 use http::request::Parts;
 use leptos::prelude::with_context;
 
-use crate::session::{CurrentSession, cookies};
-
-/// As long as the longest note that a nonce belongs to.
-const MAX_AGE: Duration = Duration::from_mins(10);
+use crate::session::{CurrentSession, NOTE_LIFETIME, cookies};
 
 /// The cookie that holds a nonce.
 #[derive(Clone, Copy)]
@@ -29,7 +24,7 @@ impl NonceCookie {
     /// Returns a new nonce, which the response gives to the browser.
     pub fn issue(self, session: &CurrentSession, random: [u8; 16], https: bool) -> String {
         let nonce = BASE64URL_NOPAD.encode(&random);
-        session.set_cookie(cookies::build(self.name(https), nonce.clone(), MAX_AGE, https));
+        session.set_cookie(cookies::build(self.name(https), nonce.clone(), NOTE_LIFETIME, https));
         nonce
     }
 

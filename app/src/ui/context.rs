@@ -1,4 +1,4 @@
-//! Context for page loaders and server functions: the site and the current session.
+//! Context for page loaders and server functions: the request and its session.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,120 +7,20 @@ use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
 use super::browser_nonce::NonceCookie;
-use super::components::ShowsRefusal;
+use super::components::{PageToken, ShowsRefusal};
 use super::flash::FlashMessage;
-use super::form::PageToken;
 use super::path::Page;
 use super::return_address::ReturnAddress;
-use crate::session::{ActiveSession, CurrentSession, Notes, Submissions};
-use crate::users::{SessionState, Users};
-use postern_core::engine::{InternalError, Records, Result};
-use postern_core::model::{SessionContext, Timestamp};
-use postern_core::rules::features::Features;
-use postern_core::rules::session_timeouts::SessionTimeouts;
+use super::site::Site;
+use crate::session::{ActiveSession, CurrentSession};
+use crate::users::SessionState;
+use postern_core::engine::{InternalError, Result};
+use postern_core::model::SessionContext;
 
 /// The key of the session's flash message.
 const FLASH_KEY: &str = "message";
 
 const FLASH_TTL: Duration = Duration::from_mins(2);
-
-/// Shared axum router state.
-pub type Site = Arc<SiteData>;
-
-/// State shared by all pages. Each feature provides its own services separately.
-pub struct SiteData {
-    users: Users,
-    pub(super) notes: Notes,
-    submissions: Submissions,
-    pub assets: Assets,
-    /// `scheme://host[:port]`.
-    pub origin: String,
-    /// The support contact that the operator configured.
-    pub support: Option<String>,
-    /// Whether this is a demo, with a simulated mailbox and authenticator app.
-    pub demo: bool,
-    /// Whether the front page is the walkthrough.
-    pub walkthrough_is_home: bool,
-}
-
-impl SiteData {
-    pub fn new(users: &Users, assets: Assets, walkthrough_is_home: bool) -> Site {
-        let backend = &users.backend;
-        Arc::new(Self {
-            users: users.clone(),
-            notes: Notes::new(Arc::clone(backend)),
-            submissions: Submissions::new(Arc::clone(backend)),
-            assets,
-            origin: backend.settings.origin.clone(),
-            support: backend.settings.support.clone(),
-            demo: backend.settings.is_demo,
-            walkthrough_is_home,
-        })
-    }
-
-    pub fn name(&self) -> &str {
-        self.users.backend.name()
-    }
-
-    pub fn now(&self) -> Timestamp {
-        self.users.backend.now()
-    }
-
-    pub(super) fn records(&self) -> &Records {
-        &self.users.backend.records
-    }
-
-    pub fn features(&self) -> Features {
-        self.users.backend.settings.features
-    }
-
-    pub fn session_timeouts(&self) -> SessionTimeouts {
-        self.users.backend.settings.session_timeouts
-    }
-
-    /// Returns the page with the walkthrough.
-    pub const fn walkthrough(&self) -> Page {
-        if self.walkthrough_is_home { Page::Overview } else { Page::Walkthrough }
-    }
-
-    /// Returns whether browsers use HTTPS, so that cookies are `Secure` and their names begin with `__Host-`.
-    pub fn is_https(&self) -> bool {
-        self.origin.starts_with("https:")
-    }
-}
-
-/// Fingerprinted URLs of static assets.
-#[derive(Debug, Default)]
-pub struct Assets {
-    pub stylesheet: String,
-    /// The stylesheet with the operator's accent colour.
-    pub accent: Option<String>,
-    /// The operator's logo.
-    pub logo: Option<String>,
-    pub icon: String,
-    /// The icon on home screens.
-    pub touch_icon: String,
-    /// The Open Graph preview image.
-    pub social_card: String,
-    pub scripts: Vec<Script>,
-}
-
-/// An ES module in `public/`.
-#[derive(Clone, Debug)]
-pub struct Script {
-    /// The path below `public/`.
-    pub name: &'static str,
-    pub path: String,
-    /// The paths of the modules that this one imports, for preloading.
-    pub needs: Vec<String>,
-}
-
-impl Assets {
-    /// Returns a script by its path below `public/`.
-    pub fn script(&self, name: &str) -> Option<&Script> {
-        self.scripts.iter().find(|script| script.name == name)
-    }
-}
 
 /// Returns a query parameter of the page that is being rendered.
 pub fn query(name: &str) -> Option<String> {
@@ -133,14 +33,22 @@ pub fn query(name: &str) -> Option<String> {
 /// How a page or form gets its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionPolicy {
-    /// Starts a session if the browser has none. A form also accepts an expired submission token.
+    /// Starts a session if the browser has none, or if its session has ended.
     Start,
+    /// Starts a session only for a browser without a session cookie. One whose session has ended gets 401.
+    StartWithoutCookie,
     /// Requests without a live session get 401.
     Required,
     /// The handler loads or starts the session itself.
     Optional,
     /// No session. Form submissions are deduplicated per network.
     Anonymous,
+}
+
+impl SessionPolicy {
+    pub(super) const fn starts_session(self) -> bool {
+        matches!(self, Self::Start | Self::StartWithoutCookie)
+    }
 }
 
 /// A request with a live session.
@@ -189,7 +97,7 @@ impl RequestContext {
 
     /// Returns a random value that only this browser gets.
     pub(super) fn issue_nonce(&self, cookie: NonceCookie) -> String {
-        cookie.issue(&self.session, self.app.users.backend.entropy.id(), self.app.is_https())
+        cookie.issue(&self.session, self.app.backend.entropy.id(), self.app.is_https())
     }
 
     /// Clears the session's flash message.
@@ -225,11 +133,6 @@ pub(super) fn provide_request(site: &Site) {
 /// Returns the session of the current request, whether or not it is valid.
 pub(crate) async fn current_session() -> Result<CurrentSession, InternalError> {
     CurrentSession::of(&expect_context()).await
-}
-
-/// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
-pub fn site() -> Site {
-    expect_context()
 }
 
 /// Returns the context of the current request.

@@ -4,18 +4,21 @@ use std::sync::atomic::Ordering;
 
 use askama::Template;
 use http::request::Parts;
-use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml as _, use_context, with_context};
+use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, with_context};
+use leptos::tachys::html::InertElement;
 
 use super::components::{Link, ShowsRefusal};
-use super::context::{Assets, RequestContext, Script, Site, provide_request, site};
+use super::context::{RequestContext, provide_request};
 use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, return_application, with_return_address};
+use super::site::{Assets, Script, Site, site};
 use crate::i18n;
 use postern_core::model::Language;
 use postern_core::rules::features::{Availability, Features};
 
+/// The markup before the content of a page.
 #[derive(Template)]
-#[template(path = "document.html")]
+#[template(path = "document_start.html")]
 pub(super) struct Document<'a> {
     pub portal: &'a str,
     pub origin: &'a str,
@@ -31,11 +34,22 @@ pub(super) struct Document<'a> {
     pub here: &'a str,
     pub title: &'a str,
     pub scripts: Vec<&'a Script>,
-    /// The page body, rendered by [`to_html`].
-    pub content: String,
 }
 
+/// The markup after the content of a page.
+#[derive(Template)]
+#[template(path = "document_end.html")]
+struct DocumentEnd;
+
 impl Document<'_> {
+    /// Returns the view of the whole document. The title depends on what the components of `content` have shown.
+    pub(super) fn around(&self, content: AnyView) -> AnyView {
+        // Writing to a string cannot fail.
+        let start = InertElement::new(self.render().unwrap_or_default());
+        let end = InertElement::new(DocumentEnd.render().unwrap_or_default());
+        (start, content, end).into_any()
+    }
+
     fn full_title(&self) -> String {
         if use_context().is_some_and(|ShowsRefusal(flag)| flag.load(Ordering::Relaxed)) {
             t!("layout-title-refused", page = self.title, portal = self.portal)
@@ -89,7 +103,7 @@ impl Document<'_> {
 }
 
 /// Renders a view without the markers that hydration needs between text nodes. Escaped text cannot contain them.
-pub(super) fn to_html(view: AnyView) -> String {
+pub(super) fn to_html(view: impl RenderHtml) -> String {
     view.to_html().replace("<!>", "")
 }
 
@@ -103,17 +117,17 @@ pub fn render_document<V: IntoAny>(
 ) -> String {
     Owner::default().with(|| {
         provide_request(site);
-        render_in(site, here, title.as_ref(), scripts, view().into_any())
+        to_html(document(site, here, title.as_ref(), scripts, view().into_any()))
     })
 }
 
-/// Renders the document for the current request.
-pub(super) fn render_current(title: &str, scripts: &[&str], view: AnyView) -> String {
+/// Returns the view of the document for the current request.
+pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> AnyView {
     let uri = with_context(|parts: &Parts| parts.uri.clone()).unwrap_or_default();
-    render_in(&site(), uri.path(), title, scripts, view)
+    document(&site(), uri.path(), title, scripts, view)
 }
 
-fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
+fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
     let fragment_script = return_application().filter(|(_, page)| *page == Page::Gate).map(|_| FRAGMENT_SCRIPT);
     let document = Document {
         portal: site.name(),
@@ -127,8 +141,6 @@ fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyVi
         here,
         title,
         scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),
-        content: to_html(view),
     };
-    // Writing to a string cannot fail.
-    document.render().unwrap_or_default()
+    document.around(view)
 }

@@ -4,11 +4,11 @@ use http::{StatusCode, header};
 use leptos::prelude::*;
 
 use super::components::{ButtonForm, ButtonLink, Door, FactorCardState, SingleColumn, embed};
-use super::context::Site;
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
 use super::return_address::{ReturnAddress, return_application};
+use super::site::Site;
 use crate::api::{InternalErrorKind, InternalErrorReport};
 use crate::i18n::{Message, SLOT, time};
 use postern_core::engine::UseCaseError;

@@ -13,6 +13,7 @@ use super::refusals::{Wording, describe};
 use super::routes::Routes;
 use crate::users::{Choice, FactorMethod, Users};
 use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
+use postern_core::rules::features::Availability;
 
 /// A factor kind with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
@@ -109,10 +110,10 @@ impl FactorCatalog {
         self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
     }
 
-    /// Returns the routes of all factor kinds.
-    pub fn routes(&self, users: &Users) -> Routes {
+    /// Returns the routes of all factor kinds. Visitors can use them if they can use the `walkthrough`.
+    pub fn routes(&self, users: &Users, walkthrough: Availability) -> Routes {
         let routes: Routes = self.iter().map(|module| module.routes(users)).collect();
-        routes.restrict(users.backend.settings.features.walkthrough, Page::Account)
+        routes.restrict(walkthrough, Page::Account).for_enrolment()
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {

@@ -13,7 +13,7 @@ use postern_core::model::Refusal;
 pub enum Outcome {
     CodeResent,
     /// The network is over its limit, so the code was sent only if the address has an account or is invited.
-    CodeSentIfInvited,
+    CodeSentIfKnown,
     AnotherAddress,
     AddressVerified,
     /// A pending enrolment was completed.
@@ -28,8 +28,10 @@ pub enum Outcome {
     Renamed,
     Removed,
     Scanned,
-    /// Step-up succeeded, and the interrupted form can be resubmitted.
+    /// Step-up succeeded, and no form waits for it.
     SteppedUp,
+    /// Step-up succeeded, but the interrupted form was not kept in full, for example because it had a file or a secret.
+    SubmitAgain,
     SignedOut,
     /// The user tried to sign in while already signed in.
     AlreadySignedIn,

@@ -12,11 +12,9 @@ use percent_encoding::percent_decode;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use super::components::TOKEN_FIELD;
 use super::reply::{Reply, UiError, UiResult};
 use postern_core::model::{Code, Refusal, Secret};
-
-/// Name of the hidden field that holds a form's idempotency token.
-pub const TOKEN_FIELD: &str = "submission";
 
 /// The protocol of a `#[server]` function that is called only through [`Routes`](super::Routes). Leptos links its own
 /// handler for every server function into the binary; with this protocol, that handler is empty and rejects all calls.
@@ -37,10 +35,6 @@ impl<F, C: Client<UiError>, S: Server<UiError>> Protocol<F, Reply, C, S, UiError
         ready(Err(UiError::BadRequest))
     }
 }
-
-/// Context with the submission token of the page that is being rendered.
-#[derive(Clone)]
-pub(super) struct PageToken(pub String);
 
 /// The maximum number of fields in a form.
 const MAX_FIELDS: usize = 512;

@@ -5,10 +5,10 @@
 //! |---|---|
 //! | `routes`, `reply`, `form`, `multipart` | declaring and running pages and forms; their results and fields |
 //! | `submission` | running a form only once, however often it is submitted |
-//! | `context`, `path` | the site, the request context, and the site map |
+//! | `site`, `context`, `path` | the site, the request context, and the site map |
 //! | `flash`, `page_cookie` | what a form passes to the next page |
 //! | `refused_form`, `pending_step_up`, `browser_nonce` | a form that waits for a step-up, and whose it is |
-//! | `return_address` | where a tab continues after a sign-in |
+//! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `document`, `components`, `rail` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
 //! | `factor` | the interface of a kind of factor |
@@ -16,6 +16,7 @@
 mod browser_nonce;
 pub mod components;
 mod context;
+mod destination;
 mod document;
 mod error_page;
 pub mod factor;
@@ -34,26 +35,29 @@ mod return_address;
 mod routes;
 #[cfg(test)]
 pub(crate) mod samples;
+mod site;
 mod submission;
+mod tables;
 
+pub use components::TOKEN_FIELD;
 pub(crate) use context::current_session;
-pub use context::{Assets, RequestContext, Script, SessionPolicy, Site, SiteData, context, query, request, site};
+pub use context::{RequestContext, SessionPolicy, context, query, request};
+pub(crate) use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
-pub use form::{HtmlForm, Input, TOKEN_FIELD, action};
+pub use form::{HtmlForm, Input, action};
 pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub(crate) use pending_step_up::{PendingStepUp, handle_refusal};
 pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
 pub use refused_form::ActionSummary;
 pub(crate) use refused_form::RefusedForm;
+pub(crate) use reply::sign_in_first;
 pub use reply::{Reply, UiError, UiResult, extract};
-pub(crate) use return_address::{
-    ApplicationRequest, Destination, PendingAuthorization, PendingId, ReturnAddress, return_application, sign_in_first,
-    with_return_address,
-};
-pub use routes::{Routes, ServerForm};
+pub(crate) use return_address::{ReturnAddress, return_application, with_return_address};
+pub use routes::{KeepOpener, Routes, ServerForm};
+pub use site::{Assets, Script, Site, SiteData, site};
 
 /// Common imports for pages.
 pub mod prelude {
@@ -61,11 +65,12 @@ pub mod prelude {
     pub use leptos::server_fn::ServerFn;
 
     pub use super::components::*;
-    pub use super::context::{RequestContext, context, query, request, site};
+    pub use super::context::{RequestContext, context, query, request};
     pub use super::factor::catalog;
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
+    pub use super::site::site;
     pub(crate) use super::with_return_address;
     pub use super::{ActionSummary, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
     pub use crate::field;

@@ -5,9 +5,9 @@ use data_encoding::BASE64;
 use http::{StatusCode, header};
 use sha2::{Digest, Sha256};
 
-use super::context::Site;
 use super::reply::Reply;
 use super::return_address::FRAGMENT_SCRIPT;
+use super::site::Site;
 use crate::i18n;
 
 /// A standalone page with a message and one link.

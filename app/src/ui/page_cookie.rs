@@ -8,8 +8,8 @@ use leptos::prelude::with_context;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::context::site;
 use super::reply::Reply;
+use super::site::site;
 use crate::session::cookies;
 
 const FLASH_COOKIE: &str = "postern-flash";

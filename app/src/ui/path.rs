@@ -147,9 +147,8 @@ pub const VAULT_OFFLINE: &str = "/vault/offline";
 pub const VAULT_WORKER: &str = "/vault-worker.js";
 pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
 
-// Form actions referenced by shared markup or `routes`. The handlers live in the feature modules.
+// Form actions referenced by shared markup. The handlers live in the feature modules.
 pub const SIGN_OUT: &str = "/forms/sign-out";
-pub const DELETE_ACCOUNT: &str = "/forms/account/delete";
 pub const END_SESSION: &str = "/forms/session/end";
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";

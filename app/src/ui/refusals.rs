@@ -125,6 +125,11 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             t!("account-too-many-renewals"),
             t!("account-too-many-renewals", "text", duration = time::duration(secs(until))),
         )),
+        Refusal::TooManyChanges { until } => NoteView::wait(Message::new(
+            t!("refusal-too-many-changes"),
+            t!("refusal-too-many-changes", "text", duration = time::duration(secs(until))),
+        )),
+        Refusal::InvitationExpired => NoteView::refused(message!("refusal-invitation-expired")),
         Refusal::StepUp { .. } => NoteView::wait(message!("refusal-step-up")),
         Refusal::SecondFactorNeeded => NoteView::refused(message!("account-second-factor-needed")),
         Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed")),

@@ -5,8 +5,8 @@ use std::fmt::Display;
 use serde::{Deserialize, Serialize};
 use url::form_urlencoded;
 
+use super::components::TOKEN_FIELD;
 use super::flash::{EchoedFields, truncate_fields};
-use super::form::TOKEN_FIELD;
 use super::path::Page;
 
 /// A rejected form submission, with the fields that are safe to echo.
@@ -48,6 +48,11 @@ impl RefusedForm {
     /// Stands in for a form when it is a page that needs the step-up.
     pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
         Self { path: page.to_string(), has_submission_token: false, has_all_fields: false, page, echoed, summary: None }
+    }
+
+    /// Returns whether this [stands in for a page](Self::for_page).
+    pub fn is_page(&self) -> bool {
+        self.path == self.page.path()
     }
 
     /// Returns a field's submitted value, for repopulating the form.

@@ -4,15 +4,20 @@ use axum::body::Body;
 use axum::extract::FromRequestParts;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderName, HeaderValue, StatusCode, header};
-use leptos::prelude::{FromServerFnError, IntoAny, ServerFnErrorErr};
+use leptos::prelude::{AnyView, FromServerFnError, IntoAny, ServerFnErrorErr};
 use leptos::server_fn::codec::JsonEncoding;
+use leptos::tachys::html::InertElement;
 use serde::{Deserialize, Serialize};
 
-use super::document::render_current;
+use super::destination::Destination;
+use super::document::{current_document, to_html};
 use super::flash::{FlashMessage, FlashRefusal, FormRefusal, Outcome};
 use super::path::Page;
-use super::return_address::with_return_address;
+use super::return_address::{ReturnAddress, with_return_address};
+use super::site::Site;
 use postern_core::engine::{InternalError, UseCaseError};
+
+const HTML: &str = "text/html; charset=utf-8";
 
 /// The result of a page loader or a server function.
 pub type UiResult<T = Reply> = Result<T, UiError>;
@@ -21,33 +26,64 @@ pub type UiResult<T = Reply> = Result<T, UiError>;
 #[derive(Default)]
 #[must_use]
 pub struct Reply {
-    pub(super) response: Response<String>,
+    pub(super) response: Response<Content>,
     /// The target of a redirect.
     pub(super) target: Option<Page>,
     /// Flash message to show on the `target` page.
     pub(super) flash: Option<FlashMessage>,
 }
 
+/// The body of a [`Reply`].
+#[derive(Default)]
+pub(super) enum Content {
+    #[default]
+    Empty,
+    /// A document that has not been rendered yet.
+    View(AnyView),
+    /// A file, or a document that was rendered without the request's context.
+    Text(String),
+}
+
+impl Content {
+    /// Returns the view that `leptos_axum` renders for a page loader.
+    pub(super) fn into_any_view(self) -> AnyView {
+        match self {
+            Self::Empty => InertElement::new("").into_any(),
+            Self::View(view) => view,
+            Self::Text(text) => InertElement::new(text).into_any(),
+        }
+    }
+
+    /// Returns a body of known length, so that the response to a form can be stored for a repeated submission.
+    fn into_body(self) -> Body {
+        match self {
+            Self::Empty => Body::empty(),
+            Self::View(view) => to_html(view).into(),
+            Self::Text(text) => text.into(),
+        }
+    }
+}
+
 impl Reply {
-    /// Renders a view in the document, with `scripts` from `public/`. A form responds with a page only to show a
+    /// Responds with a view in the document, with `scripts` from `public/`. A form responds with a page only to show a
     /// secret, which must not be stored in a flash message.
     pub fn page(title: impl AsRef<str>, scripts: &[&str], view: impl IntoAny) -> Self {
-        Self::html(render_current(title.as_ref(), scripts, view.into_any()))
+        Self::body(HTML, Content::View(current_document(title.as_ref(), scripts, view.into_any())))
     }
 
     /// Responds with a complete document.
     pub fn html(html: String) -> Self {
-        Self::body("text/html; charset=utf-8", html)
+        Self::body(HTML, Content::Text(html))
     }
 
-    /// Responds with a JSON file to download.
+    /// Responds to a form with a JSON file to download. What a page loader returns is treated as markup.
     pub fn file(name: &str, content: &impl Serialize) -> Self {
         // Serialising these plain structs cannot fail.
-        Self::body("application/json", serde_json::to_string(content).unwrap_or_default())
+        Self::body("application/json", Content::Text(serde_json::to_string(content).unwrap_or_default()))
             .header(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))
     }
 
-    fn body(media_type: &'static str, body: String) -> Self {
+    fn body(media_type: &'static str, body: Content) -> Self {
         Self { response: Response::new(body), ..Self::default() }
             .header(header::CONTENT_TYPE, HeaderValue::from_static(media_type))
     }
@@ -61,6 +97,11 @@ impl Reply {
     /// Redirects to a location that the caller has built or validated.
     pub fn redirect_to(location: &str) -> Self {
         Self::default().status(StatusCode::SEE_OTHER).header(header::LOCATION, location)
+    }
+
+    /// Redirects to the sign-in page, passing on the return address.
+    pub(super) fn sign_in() -> Self {
+        Self::redirect(Page::SignIn)
     }
 
     /// Redirects with a success flash message.
@@ -100,6 +141,11 @@ impl Reply {
         }
     }
 
+    /// Completes a sign-out in the browser, by deleting its offline copies of vaults (W3C Clear Site Data §3.1).
+    pub(crate) fn signed_out(self) -> Self {
+        self.header(HeaderName::from_static("clear-site-data"), "\"storage\"")
+    }
+
     /// Adds a header, if its value is valid.
     pub fn header(mut self, name: HeaderName, value: impl TryInto<HeaderValue>) -> Self {
         if let Ok(value) = value.try_into() {
@@ -111,8 +157,19 @@ impl Reply {
 
 impl IntoResponse for Reply {
     fn into_response(self) -> Response {
-        self.response.map(Body::from)
+        self.response.map(Content::into_body)
     }
+}
+
+/// Redirects to the sign-in page, which then continues on `page`.
+pub fn sign_in_first(site: &Site, page: Page) -> Reply {
+    let address = ReturnAddress::new(site, Destination::Page(page));
+    Reply::redirect_to(&address.map_or_else(|_| Page::SignIn.to_string(), |it| it.append_to(Page::SignIn.path())))
+}
+
+/// Redirects an account that has to enrol a required factor to the page that offers them.
+pub(super) fn enrol_first() -> Reply {
+    Reply::redirect_to(Page::Account.path())
 }
 
 /// Error returned by a page loader or server function. `#[server]` requires serde impls, but it is never serialised.

@@ -6,52 +6,15 @@
 use data_encoding::BASE64URL_NOPAD;
 use leptos::prelude::{provide_context, use_context};
 use postern_core::engine::InternalError;
-use postern_core::model::Timestamp;
-use postern_core::port::Key;
 use postern_core::rules::gate::Target;
-use serde::{Deserialize, Serialize};
 
-use super::context::Site;
+use super::destination::Destination;
 use super::path::{Page, RETURN_PARAMETER};
-use super::reply::Reply;
+use super::site::Site;
+use super::tables;
 
 /// The script that passes the URL fragment along with the return address. Servers never see fragments.
 pub(super) const FRAGMENT_SCRIPT: &str = "return-address.js";
-
-#[derive(Clone, Serialize, Deserialize)]
-pub enum Destination {
-    Page(Page),
-    /// An application behind the gate, reached through [`Page::Gate`].
-    Application(ApplicationRequest),
-    /// An application that uses OpenID Connect, reached through [`Page::Authorization`].
-    Authorization(PendingAuthorization),
-}
-
-/// An authorization request that waits for a sign-in, step-up or enrolment.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct PendingAuthorization {
-    #[serde(default)]
-    pub id: PendingId,
-    /// The name of the application.
-    pub application: String,
-    /// The request's parameters, URL-encoded.
-    pub query: String,
-    pub requested_at: Timestamp,
-}
-
-/// Random bytes by which a [`PendingAuthorization`] is recognised once it has been completed.
-pub type PendingId = [u8; 16];
-
-/// A request that the gate has interrupted.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct ApplicationRequest {
-    /// The URL to return to.
-    pub url: String,
-    /// The URL to which the page at `url` posted a form. If set, its access rule applies instead.
-    pub form_action: Option<String>,
-    /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
-    pub nonce: Option<String>,
-}
 
 /// A destination and its encrypted form.
 #[derive(Clone)]
@@ -63,14 +26,15 @@ pub struct ReturnAddress {
 impl ReturnAddress {
     /// Encrypts a destination. Fails if it exceeds the size limit for its kind of record.
     pub fn new(site: &Site, destination: Destination) -> Result<Self, InternalError> {
-        let token = BASE64URL_NOPAD.encode(&site.records().seal(&key(), &destination)?);
+        let token = BASE64URL_NOPAD.encode(&site.records().seal(&tables::return_address(), &destination)?);
         Ok(Self { destination, token })
     }
 
     /// Reads the address from a query string. An invalid one is ignored.
     pub(super) fn from_query(site: &Site, query: &str) -> Option<Self> {
         let (_, token) = url::form_urlencoded::parse(query.as_bytes()).find(|(name, _)| name == RETURN_PARAMETER)?;
-        let destination = site.records().open(&key(), &BASE64URL_NOPAD.decode(token.as_bytes()).ok()?).ok()?;
+        let sealed = BASE64URL_NOPAD.decode(token.as_bytes()).ok()?;
+        let destination = site.records().open(&tables::return_address(), &sealed).ok()?;
         Some(Self { destination, token: token.into_owned() })
     }
 
@@ -111,12 +75,6 @@ pub fn with_return_address(url: &str) -> String {
     ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
 }
 
-/// Redirects to the sign-in page, which then continues on `page`.
-pub fn sign_in_first(site: &Site, page: Page) -> Reply {
-    let address = ReturnAddress::new(site, Destination::Page(page));
-    Reply::redirect_to(&address.map_or_else(|_| Page::SignIn.to_string(), |it| it.append_to(Page::SignIn.path())))
-}
-
 /// Returns the host or name of the application that the current request returns to, and the page that opens it.
 pub fn return_application() -> Option<(String, Page)> {
     let address = ReturnAddress::current()?;
@@ -126,10 +84,6 @@ pub fn return_application() -> Option<(String, Page)> {
         Destination::Authorization(pending) => pending.application.clone(),
     };
     Some((name, address.page()))
-}
-
-fn key() -> Key {
-    Key::new("ui", "return-address")
 }
 
 #[cfg(test)]

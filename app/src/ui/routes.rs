@@ -9,6 +9,7 @@ use std::fmt::Display;
 use std::sync::Arc;
 
 use crate::api::ApiRouter;
+use axum::Extension;
 use axum::body::Bytes;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Redirect, Response};
@@ -16,26 +17,28 @@ use axum::routing::{MethodRouter, get};
 use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
-use http::{HeaderName, StatusCode, Uri, header};
-use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, Suspend, expect_context, provide_context};
+use http::{StatusCode, Uri, header};
+use leptos::prelude::{IntoView, Owner, ScopedFuture, Suspend, expect_context, provide_context};
 use leptos::server_fn::ServerFn;
-use leptos::tachys::html::InertElement;
 use leptos_axum::{ResponseOptions, ResponseParts, handle_response_inner};
 use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
 use serde::de::DeserializeOwned;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
 
-use super::context::{RequestContext, SessionPolicy, Site, provide_request, request};
+use super::context::{RequestContext, SessionPolicy, provide_request, request};
+use super::destination::Destination;
+use super::document::to_html;
 use super::error_page::{ErrorPage, error_reply};
 use super::flash::FormRefusal;
 use super::form::{HtmlForm, action, decode};
 use super::multipart;
-use super::path::{self, Page, UPLOADS};
+use super::path::{self, Page};
 use super::pending_step_up::{PendingStepUp, handle_refusal};
 use super::refused_form::{ActionSummary, RefusedForm};
-use super::reply::{Reply, UiError, UiResult};
-use super::return_address::{ReturnAddress, sign_in_first};
+use super::reply::{Reply, UiError, UiResult, enrol_first, sign_in_first};
+use super::return_address::ReturnAddress;
+use super::site::Site;
 use super::submission::submit_once;
 use crate::api::media_type;
 use crate::session::{ActiveSession, LazySession, NoSession, StartSession};
@@ -44,18 +47,10 @@ use postern_core::metrics;
 use postern_core::model::Refusal;
 use postern_core::rules::features::Availability;
 
-/// The pages of a sign-in, step-up or enrolment.
-const SIGN_IN_PAGES: [Page; 9] = [
-    Page::SignIn,
-    Page::SignOut,
-    Page::StepUp,
-    Page::PasskeyOffer,
-    Page::Account,
-    Page::Totp,
-    Page::Hotp,
-    Page::SecurityKeys,
-    Page::ConfirmToken,
-];
+/// A response extension that asks the server not to separate the window from its opener. An application may open the
+/// sign-in in a pop-up, and needs the opener to receive the result.
+#[derive(Clone, Copy, Debug)]
+pub struct KeepOpener;
 
 /// The arguments of a `#[server]` function that returns a [`UiResult`].
 pub trait ServerForm:
@@ -79,6 +74,8 @@ struct Endpoint<H> {
     policy: SessionPolicy,
     /// If set, the endpoint needs an account. Others are sent to sign in, and then to this page.
     after_sign_in: Option<Page>,
+    /// Whether an account that still has to enrol a required factor may use the endpoint despite `after_sign_in`.
+    is_for_enrolment: bool,
     /// Each function provides one value as Leptos context.
     providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     handler: H,
@@ -91,6 +88,7 @@ struct PageHandler {
     before: Option<PageHook>,
     load: Box<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>,
     is_compressed: bool,
+    is_sign_in_step: bool,
 }
 
 struct FormHandler {
@@ -101,6 +99,9 @@ struct FormHandler {
     /// The page to redirect to on error. `None` for sessionless forms.
     page: Option<Page>,
     echoed: Vec<&'static str>,
+    /// Whether the body may be `multipart/form-data`.
+    accepts_file: bool,
+    accepts_expired_token: bool,
     summarize: Option<Summarizer>,
 }
 
@@ -117,6 +118,12 @@ impl Routes {
         self.page_with(SessionPolicy::Start, page, load)
     }
 
+    /// Adds a page for people who are signed in. It reports that their session has ended, where other pages start a new
+    /// one silently.
+    pub fn account_page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
+        self.page_with(SessionPolicy::StartWithoutCookie, page, load)
+    }
+
     /// Adds a page without a session.
     pub fn public_page<F: Future<Output = UiResult> + Send + 'static>(
         self,
@@ -131,11 +138,17 @@ impl Routes {
     where
         F: Future<Output = UiResult> + Send + 'static,
     {
-        let handler = PageHandler { before: None, load: Box::new(move || load().boxed()), is_compressed: false };
+        let handler = PageHandler {
+            before: None,
+            load: Box::new(move || load().boxed()),
+            is_compressed: false,
+            is_sign_in_step: false,
+        };
         self.pages.push(Endpoint {
             path: path.to_string(),
             policy,
             after_sign_in: None,
+            is_for_enrolment: false,
             providers: Vec::new(),
             handler,
         });
@@ -151,6 +164,16 @@ impl Routes {
     /// Like [`form`](Self::form), for a form that several pages share: `scope` replaces the parameter in its path.
     pub fn form_at<F: ServerForm>(self, scope: impl Display, page: Page, echoed: &[&'static str]) -> Self {
         self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
+    }
+
+    /// Like [`form`](Self::form), for a form with a file. Its path has to be in [`path::UPLOADS`], by which the server
+    /// admits a large body before any route runs.
+    pub fn upload_form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        let mut upload = Self::new().form::<F>(page, echoed);
+        for form in &mut upload.forms {
+            form.handler.accepts_file = true;
+        }
+        self.merge(upload)
     }
 
     /// Describes the form that was added last, for when it needs a step-up. Only such a form can be resubmitted from
@@ -187,8 +210,23 @@ impl Routes {
         echoed: &[&'static str],
     ) -> Self {
         let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
-        let handler = FormHandler { function: TypeId::of::<F>(), run, page, echoed: echoed.to_vec(), summarize: None };
-        self.forms.push(Endpoint { path, policy, after_sign_in: None, providers: Vec::new(), handler });
+        let handler = FormHandler {
+            function: TypeId::of::<F>(),
+            run,
+            page,
+            echoed: echoed.to_vec(),
+            accepts_file: false,
+            accepts_expired_token: false,
+            summarize: None,
+        };
+        self.forms.push(Endpoint {
+            path,
+            policy,
+            after_sign_in: None,
+            is_for_enrolment: false,
+            providers: Vec::new(),
+            handler,
+        });
         self
     }
 
@@ -228,12 +266,25 @@ impl Routes {
         self
     }
 
+    /// Keeps the [restricted](Self::restrict) pages and forms that were added so far open to an account that still has to
+    /// enrol a required factor.
+    pub fn for_enrolment(mut self) -> Self {
+        for page in &mut self.pages {
+            page.is_for_enrolment = true;
+        }
+        for form in &mut self.forms {
+            form.is_for_enrolment = true;
+        }
+        self
+    }
+
     /// Makes the forms that were added so far work however long their page was open: they start a session if theirs has
     /// ended, and accept an expired submission token. They must need nothing from the session and be harmless if
     /// repeated.
     pub fn without_expiry(mut self) -> Self {
         for form in &mut self.forms {
             form.policy = SessionPolicy::Start;
+            form.handler.accepts_expired_token = true;
         }
         self
     }
@@ -251,6 +302,15 @@ impl Routes {
     pub fn compressed(mut self) -> Self {
         for page in &mut self.pages {
             page.handler.is_compressed = true;
+        }
+        self
+    }
+
+    /// Marks the pages that were added so far as steps of a sign-in, step-up or enrolment. On the way to an application
+    /// they [keep their opener](KeepOpener). Other pages never do, because anybody can get such a return address.
+    pub fn sign_in_steps(mut self) -> Self {
+        for page in &mut self.pages {
+            page.handler.is_sign_in_step = true;
         }
         self
     }
@@ -277,12 +337,10 @@ impl FromIterator<Self> for Routes {
 impl<H> Endpoint<H> {
     /// Returns the session if the policy asks for one, or the page that says why there is none.
     async fn session(&self, site: &Site, request: &Parts) -> Result<Option<ActiveSession>, Reply> {
-        let path = request.uri.path();
         let start = match self.policy {
             SessionPolicy::Optional | SessionPolicy::Anonymous => return Ok(None),
             SessionPolicy::Required => StartSession::Never,
-            // Pages for signed-in people report that the session has ended. Others start a new one silently.
-            _ if path.starts_with(Page::Account.path()) || path == Page::StepUp.path() => StartSession::WithoutCookie,
+            SessionPolicy::StartWithoutCookie => StartSession::WithoutCookie,
             SessionPolicy::Start => StartSession::Always,
         };
         let target = path::target(&request.uri);
@@ -294,9 +352,7 @@ impl<H> Endpoint<H> {
         match (self.after_sign_in, &session.state) {
             (Some(page), None) => Err(sign_in_first(site, page)),
             // Until it has enrolled a required factor, an account can use nothing else.
-            (Some(page), Some(state)) if state.must_enrol && page != Page::Account => {
-                Err(Reply::redirect_to(Page::Account.path()))
-            }
+            (Some(_), Some(state)) if state.must_enrol && !self.is_for_enrolment => Err(enrol_first()),
             _ => Ok(Some(session)),
         }
     }
@@ -316,7 +372,10 @@ impl Endpoint<PageHandler> {
     fn into_route(self) -> MethodRouter<Site> {
         let is_compressed = self.handler.is_compressed;
         let page = Arc::new(self);
-        let route = get(move |State(site): State<Site>, request: Request| page.render(site, request));
+        let route = get(move |State(site): State<Site>, request: Request| {
+            let opener = page.handler.is_sign_in_step.then(|| keep_opener(&site, request.uri())).flatten();
+            page.render(site, request).map(move |response| (opener, response))
+        });
         if is_compressed { route.layer(CompressionLayer::new().quality(CompressionLevel::Fastest)) } else { route }
     }
 
@@ -331,10 +390,10 @@ impl Endpoint<PageHandler> {
         let view = move || {
             Suspend::new(async move {
                 self.provide_context(&site, session);
-                let (head, html) = finish(self.load().await, &site, &uri).await.response.into_parts();
+                let (head, content) = finish(self.load().await, &site, &uri).await.response.into_parts();
                 let parts = ResponseParts { status: Some(head.status), headers: head.headers };
                 expect_context::<ResponseOptions>().overwrite(parts);
-                InertElement::new(html)
+                content.into_any_view()
             })
         };
         let mut response =
@@ -351,24 +410,23 @@ impl Endpoint<PageHandler> {
             hook().await?;
         }
         match (self.handler.load)().await {
-            Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SignIn)),
+            Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::sign_in()),
             // Page loaders should not reject a request for any other reason.
-            Err(UiError::Refused(_)) if self.policy == SessionPolicy::Start => {
-                Err(InternalError::MissingSession.into())
-            }
+            Err(UiError::Refused(_)) if self.policy.starts_session() => Err(InternalError::MissingSession.into()),
             result => result,
         }
     }
 }
 
-/// Renders a page without streaming. The hydration data is drained, because it leaks if it is dropped unread.
+/// Waits for the loader and renders its view in one piece, while the language of the request still applies. The
+/// hydration data is drained, because it leaks if it is dropped unread.
 fn render_without_hydration<V: IntoView + 'static>(
     view: V,
     hydration: BoxedFnOnce<PinnedStream<String>>,
     _out_of_order: bool,
 ) -> PinnedFuture<PinnedStream<String>> {
     Box::pin(ScopedFuture::new(async move {
-        let html = view.resolve().await.to_html();
+        let html = to_html(view.resolve().await);
         hydration().count().await;
         stream::iter([html]).boxed()
     }))
@@ -392,14 +450,18 @@ impl Endpoint<FormHandler> {
             None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
         let form = Arc::new(self);
-        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| form.submit(site, parts, body))
+        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| {
+            // Every form may keep the opener, because only the portal's own pages can post it.
+            let opener = keep_opener(&site, &parts.uri);
+            form.submit(site, parts, body).map(move |response| (opener, response))
+        })
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
         if body.len() > multipart::MAX_PUBLIC_BYTES && !site.demo && !has_role(&parts).await {
             return StatusCode::PAYLOAD_TOO_LARGE.into_response();
         }
-        let body = match multipart::boundary(&parts.headers).filter(|_| UPLOADS.contains(&&*self.path)) {
+        let body = match multipart::boundary(&parts.headers).filter(|_| self.handler.accepts_file) {
             Some(boundary) => match multipart::to_urlencoded(boundary, body).await {
                 Some(body) => body,
                 None => return StatusCode::BAD_REQUEST.into_response(),
@@ -413,9 +475,9 @@ impl Endpoint<FormHandler> {
                     let run = with_isolated_owner(async {
                         provide_context(parts.clone());
                         self.provide_context(&site, session);
-                        finish(self.run(body.clone()).await, &site, &parts.uri).await
+                        finish(self.run(body.clone()).await, &site, &parts.uri).await.into_response()
                     });
-                    run.await.into_response()
+                    run.await
                 }
                 Err(reply) => reply.into_response(),
             };
@@ -423,7 +485,8 @@ impl Endpoint<FormHandler> {
             LazySession::of(&parts)?.commit(&mut response).await?;
             Ok(response)
         };
-        let response = submit_once(&site, &parts, &body, self.policy, run.boxed()).await;
+        let response =
+            submit_once(&site, &parts, &body, self.policy, self.handler.accepts_expired_token, run.boxed()).await;
         response.unwrap_or_else(|error| error_reply(&error, &site, path::target(&parts.uri)).into_response())
     }
 
@@ -480,13 +543,13 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
         // The action is complete, so a failure is only logged.
         metrics::best_effort("message", context.set_flash(page, flash).await);
     }
-    // An application may have opened the sign-in in a pop-up, which has to keep its opener on the way. Anybody can get
-    // such a return address, so it has no effect on other pages. Forms are posted only by the portal's own pages.
-    let is_on_the_way = uri.path().starts_with("/forms/") || SIGN_IN_PAGES.iter().any(|page| page.path() == uri.path());
-    if is_on_the_way && ReturnAddress::current().is_some_and(|address| address.page() == Page::Authorization) {
-        return reply.header(HeaderName::from_static("cross-origin-opener-policy"), "unsafe-none");
-    }
     reply
+}
+
+/// Returns the extension for the response if the request is on the way to an application that uses OpenID Connect.
+fn keep_opener(site: &Site, uri: &Uri) -> Option<Extension<KeepOpener>> {
+    let address = ReturnAddress::from_query(site, uri.query()?)?;
+    matches!(address.destination, Destination::Authorization(_)).then_some(Extension(KeepOpener))
 }
 
 /// Runs a future under a new reactive owner without a parent. Leptos keeps the current owner in a thread-local, where

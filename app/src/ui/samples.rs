@@ -4,12 +4,11 @@ use std::fmt::Display;
 
 use leptos::prelude::{IntoAny, Owner, provide_context};
 
-use super::components::ShowsRefusal;
-use super::context::{Assets, Script};
+use super::components::{PageToken, ShowsRefusal};
 use super::document::{Document, to_html};
 use super::error_page::ErrorPage;
-use super::form::PageToken;
 use super::path::Page;
+use super::site::{Assets, Script};
 use postern_core::model::Timestamp;
 use postern_core::rules::features::Features;
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -44,9 +43,8 @@ impl Samples {
                 here: &here,
                 title: "Sample",
                 scripts: vec![&script],
-                content: to_html(view().into_any()),
             };
-            document.to_string()
+            to_html(document.around(view().into_any()))
         });
         self.0.push((name, html));
     }

@@ -12,7 +12,10 @@ use postern_core::engine::{InternalError, Result};
 use serde::{Deserialize, Serialize};
 
 use super::browser_nonce::NonceCookie;
-use super::{ErrorPage, SessionPolicy, Site, error_reply, path};
+use super::context::SessionPolicy;
+use super::error_page::{ErrorPage, error_reply};
+use super::path;
+use super::site::Site;
 use crate::session::{
     CurrentSession, LazySession, Lease, MAX_OUTCOME_BYTES, Submission, SubmissionState, SubmissionToken, Submissions,
     Submitter,
@@ -31,6 +34,7 @@ pub(super) async fn submit_once(
     request: &Parts,
     body: &[u8],
     policy: SessionPolicy,
+    accepts_expired_token: bool,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
     let session = LazySession::of(request)?;
@@ -42,8 +46,10 @@ pub(super) async fn submit_once(
     let network = request.extensions.get().copied().map(Submitter::Network);
     let submitter = match SubmissionToken::from_form(body) {
         None => None,
-        Some(_) if policy == SessionPolicy::Start => CurrentSession::of(request).await?.submitter().await?.or(network),
-        Some(token) if token.is_too_old(site.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
+        Some(token) if !accepts_expired_token && token.is_too_old(site.now()) => {
+            return Ok(conflict(ErrorPage::PageTooOld));
+        }
+        Some(_) if policy.starts_session() => CurrentSession::of(request).await?.submitter().await?.or(network),
         Some(_) if is_per_session => CurrentSession::of(request).await?.submitter().await?,
         Some(_) => network,
     };

@@ -192,7 +192,7 @@ impl Edge {
     /// Adds the security headers and records the metrics of a request.
     fn finish(&self, summary: &Summary, response: &mut Response) {
         if !summary.is_allowed_by_gate(response) {
-            headers::add(response.headers_mut(), summary.uri.path(), self.site.is_https());
+            headers::add(response, summary.uri.path(), self.site.is_https());
         }
         if self.has_metrics {
             let route = summary.route().to_owned();

@@ -1,9 +1,10 @@
 //! Sets the security headers of every response: no inline code, no foreign content, no frames, no caching.
 
+use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_app::oidc;
-use postern_app::ui::path::API_REFERENCE;
-use postern_app::ui::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
+use postern_app::ui::KeepOpener;
+use postern_app::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
 
 use crate::listener::FORWARD_AUTH_PATHS;
 
@@ -59,10 +60,6 @@ const VAULT_PERMISSIONS: HeaderValue = HeaderValue::from_static(permissions!("(s
 /// Two years, in seconds. The preload lists of browsers require at least one year.
 const HSTS: HeaderValue = HeaderValue::from_static("max-age=63072000");
 
-/// Header that clears the browser's site storage, including offline vault copies.
-const CLEAR_STORAGE: (HeaderName, HeaderValue) =
-    (HeaderName::from_static("clear-site-data"), HeaderValue::from_static("\"storage\""));
-
 const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");
 
 /// Lets scripts of any origin call an endpoint, but without cookies. Client libraries and tracing add headers of their
@@ -74,20 +71,25 @@ const CORS: [(HeaderName, HeaderValue); 3] = [
 ];
 
 /// Adds the security headers to the response to a request for `path`.
-pub fn add(headers: &mut HeaderMap, path: &str, https: bool) {
+pub fn add(response: &mut Response, path: &str, https: bool) {
+    let keeps_opener = keeps_opener(response, path);
+    let headers = response.headers_mut();
     if oidc::path::API.contains(&path) {
         headers.extend(CORS);
-    } else if oidc::path::BROWSER.contains(&path) || path == Page::Authorization.path() {
-        // An application may open these in a pop-up, which has to keep its opener.
+    }
+    if keeps_opener {
         headers.insert(OPENER_POLICY, const { HeaderValue::from_static("unsafe-none") });
     }
     // Omit HSTS from forward auth responses, which proxies relay under other host names.
     add_common(headers, https && !FORWARD_AUTH_PATHS.contains(&path), csp_for(path));
-    // These forms redirect to the sign-in page only if they succeed.
-    let location = || headers.get(header::LOCATION)?.to_str().ok()?.split('?').next();
-    if [SIGN_OUT, DELETE_ACCOUNT].contains(&path) && location() == Some(Page::SignIn.path()) {
-        headers.extend([CLEAR_STORAGE]);
-    }
+}
+
+/// Returns whether an application may have opened this in a pop-up. The provider's own pages are known by their paths,
+/// so that the opener also survives a rejection that no route has seen.
+fn keeps_opener(response: &Response, path: &str) -> bool {
+    response.extensions().get::<KeepOpener>().is_some()
+        || oidc::path::BROWSER.contains(&path)
+        || path == Page::Authorization.path()
 }
 
 fn csp_for(path: &str) -> HeaderValue {

@@ -5,9 +5,15 @@ use leptos::prelude::*;
 
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
-use crate::ui::form::{PageToken, TOKEN_FIELD};
 use crate::ui::path::UPLOADS;
-use crate::ui::with_return_address;
+use crate::ui::return_address::with_return_address;
+
+/// Name of the hidden field that holds a form's idempotency token.
+pub const TOKEN_FIELD: &str = "submission";
+
+/// Context with the submission token of the page that is being rendered.
+#[derive(Clone)]
+pub(in crate::ui) struct PageToken(pub String);
 
 /// The visual weight of a button.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use super::text::embed;
 use super::time::{Countdown, TimeOfDay};
 use crate::i18n::SLOT;
 use crate::ui::path::{END_SESSION, Page, SIGN_OUT};
-use crate::ui::with_return_address;
+use crate::ui::return_address::with_return_address;
 use postern_core::model::Timestamp;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
