@@ -7,8 +7,8 @@
 //! |---|---|
 //! | [`i18n`] | the current language, and the texts in `app/i18n` |
 //! | [`branding`] | the operator's logo and accent colour |
+//! | [`mod@settings`] | the settings, each declared once with its default, help text and parser |
 //! | [`backend`] | store, clock, randomness, settings, rate limits per network |
-//! | [`partitions`] | ordered indexes that span several hash slots |
 //! | [`import`] | reading CSV files, and naming their bad rows |
 //! | [`audit`] | the audit log |
 //! | [`email`] | rendering and queueing emails |
@@ -32,6 +32,7 @@
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
 //! | [`account`] | account self-service |
 //! | [`walkthrough`] | the front page, the walkthrough and the demo |
+//! | [`upkeep`] | background work on accounts: follow-ups, summarised failures, unused accounts |
 //! | [`admin`] | operator use cases, roles, the admin console and the admin API |
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
 //! | [`mod@reference`] | the API reference page |
@@ -60,13 +61,14 @@ pub mod maintenance;
 pub mod oidc;
 #[cfg(test)]
 mod page_tests;
-pub mod partitions;
 pub mod quorum;
 pub mod reference;
 mod services;
 pub mod session;
+pub mod settings;
 pub mod sign_in;
 pub mod ui;
+pub mod upkeep;
 pub mod users;
 pub mod vault;
 pub mod walkthrough;

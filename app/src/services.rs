@@ -2,8 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::account::{Accounts, Reports};
-use crate::admin::AdminService;
+use crate::account::{AccountDeletion, Accounts, Reports};
+use crate::admin::{AdminService, Operator};
+use crate::audit::{ActorKind, AuditLog};
 use crate::backend::{Adapters, Backend, Settings};
 use crate::clients::Clients;
 use crate::email::EmailQueue;
@@ -18,17 +19,21 @@ use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
 use crate::oidc::Provider;
 use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
-use crate::users::{FactorMethod, Users};
+use crate::upkeep::Upkeep;
+use crate::users::{ActivityLog, FactorMethod, People, UserRepository, Users};
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorStrength;
+use postern_core::port::StoreError;
 use postern_core::seal::MasterBytes;
 
 /// The services of one portal, for the code that wires the process together. No feature depends on this type.
 pub struct Services {
     pub backend: Arc<Backend>,
+    pub audit: AuditLog,
     pub emails: EmailQueue,
     pub users: Users,
+    pub repository: UserRepository,
     pub notes: Notes,
     pub submissions: Submissions,
     pub email_codes: EmailCodes,
@@ -41,6 +46,7 @@ pub struct Services {
     pub reports: Reports,
     pub demo: Demo,
     pub admin: AdminService,
+    pub upkeep: Upkeep,
     pub maintenance: Maintenance,
     pub certificates: Certificates,
     pub clients: Clients,
@@ -68,33 +74,86 @@ impl Services {
         // Email codes belong to a session, so the engine does not verify them.
         let second_factors = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
         let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
+        let audit = AuditLog::new(backend.clone());
+        if identity.is_new {
+            audit.begin().await.map_err(|error| StoreError(error.to_string()))?;
+        }
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
-        let users = Users::new(backend.clone(), factors, emails.clone());
+        let repository = UserRepository::new(backend.clone());
+        let people = People::new(backend.clone());
+        let users = Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone());
         let notes = Notes::new(backend.clone());
         let email_codes = EmailCodes::new(users.clone());
-        let clients = Clients::new(users.clone(), emails.clone());
-        let gate = Gate::new(users.clone(), GateSettings::default());
-        let oidc = Provider::new(users.clone());
+        let clients =
+            Clients::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), emails.clone(), factors);
+        let gate = Gate::new(backend.clone(), users.clone(), repository.clone(), GateSettings::default());
+        let oidc = Provider::new(backend.clone(), users.clone(), repository.clone(), audit.clone());
+        let hardware_tokens = HardwareTokens::new(backend.clone(), users.clone());
+        let deletion = AccountDeletion { users: users.clone(), clients: clients.clone() };
+        let upkeep = Upkeep {
+            backend: backend.clone(),
+            users: users.clone(),
+            repository: repository.clone(),
+            people: people.clone(),
+            audit: audit.clone(),
+            clients: clients.clone(),
+            provider: oidc.clone(),
+            deletion: deletion.clone(),
+        };
+        let admin = AdminService {
+            backend: backend.clone(),
+            users: users.clone(),
+            repository: repository.clone(),
+            people,
+            activity: ActivityLog::new(backend.clone()),
+            audit: audit.clone(),
+            emails: emails.clone(),
+            email_codes: email_codes.clone(),
+            hardware_tokens: hardware_tokens.clone(),
+            gate: gate.clone(),
+            provider: oidc.clone(),
+            clients: clients.clone(),
+            deletion: deletion.clone(),
+            upkeep: upkeep.clone(),
+            // The command line needs no role, because it has access to the store.
+            operator: Operator::unrestricted(ActorKind::CommandLine, None),
+        };
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
             hotp: HotpService::new(users.clone()),
             security_keys: SecurityKeys::new(users.clone()),
             recovery_codes: RecoveryCodeService::new(users.clone()),
-            sign_in: SignIn::new(users.clone(), email_codes.clone(), notes.clone(), methods.into()),
-            accounts: Accounts::new(users.clone(), email_codes.clone()),
-            reports: Reports::new(users.clone()),
-            demo: Demo::new(users.clone()),
-            admin: AdminService::new(users.clone(), email_codes.clone(), clients.clone(), gate.clone(), oidc.clone()),
-            hardware_tokens: HardwareTokens::new(users.clone()),
-            maintenance: Maintenance::new(users.clone(), emails.clone(), Arc::new(identity)),
+            sign_in: SignIn::new(
+                backend.clone(),
+                users.clone(),
+                repository.clone(),
+                email_codes.clone(),
+                notes.clone(),
+                methods.into(),
+            ),
+            accounts: Accounts::new(backend.clone(), users.clone(), repository.clone(), email_codes.clone(), deletion),
+            reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), clients.clone()),
+            demo: Demo::new(backend.clone(), repository.clone()),
+            maintenance: Maintenance::new(
+                backend.clone(),
+                users.clone(),
+                emails.clone(),
+                hardware_tokens.clone(),
+                Arc::new(identity),
+            ),
             certificates: Certificates::new(backend.clone()),
+            admin,
+            upkeep,
+            hardware_tokens,
             clients,
             gate,
             oidc,
             backend,
+            audit,
             emails,
             users,
+            repository,
             notes,
             email_codes,
         })

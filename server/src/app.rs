@@ -42,7 +42,7 @@ use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
-use crate::{indexing, logout};
+use crate::{audit, logout, upkeep};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -137,6 +137,8 @@ impl App {
         let email_queued = Arc::new(Notify::new());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
+        // An upgrade or a restore may have been interrupted in its last step.
+        maintenance::import_old_events(&services.backend, &services.audit).await?;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
             store::write_marker(&config.data_dir, services.maintenance.store_identity());
@@ -233,8 +235,10 @@ impl App {
             services.maintenance.add_checkpoint(last_commit).await;
         }
         tasks.add(backups.run());
-        tasks.add(indexing::follow_changes(services.users.clone()));
-        tasks.add(indexing::run_upkeep(services.users.clone()));
+        tasks.add(audit::run(services.audit.clone(), store.clone()));
+        tasks.add(upkeep::run_follow_ups(services.upkeep.clone()));
+        tasks.add(upkeep::record_failures(services.upkeep.clone()));
+        tasks.add(upkeep::maintain_accounts(Arc::clone(services)));
         tasks.add(logout::deliver(services.oidc.logouts.clone()));
         tasks.add(logout::sweep(services.oidc.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
@@ -277,7 +281,8 @@ impl App {
             reason = self.health.store.watch() => bail!("store data loss detected: {reason}"),
         }
         while tasks.join_next().await.is_some() {}
-        indexing::flush(&self.services.users).await;
+        upkeep::finish(&self.services.upkeep).await;
+        audit::finish(&self.services.audit).await;
         Ok(())
     }
 }
@@ -332,24 +337,10 @@ async fn open_services(
     let settings = Settings {
         is_demo: config.is_demo(),
         is_store_shared: store::is_shared(config),
-        name: config.portal_name.clone(),
         origin: config.public_origin.as_str().to_owned(),
-        support: config.support_contact.clone(),
-        sign_up: config.sign_up.clone(),
-        domains: config.account_domains.clone(),
-        features: config.features,
         branding: config.branding.clone(),
-        allow_address_change: config.allow_address_change,
-        allow_deletion: config.allow_deletion,
-        audit_retention: config.audit_retention,
-        require_second_factor: config.require_second_factor,
-        session_timeouts: config.session_timeouts,
-        browser_trust: config.browser_trust,
-        activity_retention: config.activity_retention,
-        unused_account_ttl: config.unused_account_ttl,
         expected_store: store::read_marker(&config.data_dir)?,
-        emails_per_network: config.emails_per_network,
-        emails_per_hour: config.emails_per_hour,
+        ..config.settings.clone()
     };
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {

@@ -10,6 +10,7 @@
 //! | [`telemetry`] | Logs, metrics and request ids |
 //! | [`workers`] | A thread pool with a fair queue for CPU-intensive work |
 //! | [`store`] | The redb and Redis adapters |
+//! | `audit` | The background task of the audit log |
 //! | [`backup`] | Backup files, the journal and the schedule |
 //! | [`mail`] | SMTP and the queue worker |
 //! | `logout` | Delivers the back-channel logouts of OpenID Connect |
@@ -23,11 +24,11 @@
 
 pub mod app;
 pub mod assets;
+mod audit;
 pub mod backup;
 pub mod cli;
 pub mod config;
 pub mod health;
-mod indexing;
 mod listener;
 mod logout;
 pub mod mail;
@@ -38,4 +39,5 @@ pub mod router;
 pub mod store;
 pub mod telemetry;
 mod tls_error;
+mod upkeep;
 pub mod workers;

@@ -9,6 +9,9 @@ use nix::sys::prctl::set_dumpable;
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use nix::unistd::{Uid, User};
 
+/// `LOGIN_NAME_MAX` of Linux.
+const MAX_USER_NAME_BYTES: usize = 256;
+
 /// Upper bound when raising `RLIMIT_NOFILE`.
 const MAX_DESCRIPTORS: u64 = 1 << 20;
 
@@ -65,9 +68,38 @@ pub fn current_user_name() -> String {
     user_name(Uid::current().as_raw())
 }
 
+/// Returns the user who ran `sudo`, as the environment of this process states it.
+pub(crate) fn sudo_user() -> Option<String> {
+    std::env::var("SUDO_USER").ok()
+}
+
+/// Returns the name under which this process is audited when it runs a command.
+pub(crate) fn current_operator() -> String {
+    operator_name(current_user_name(), sudo_user().as_deref())
+}
+
+/// Names the operator of a command, such as `root (sudo: ada)`. The kernel vouches for `user`. Whoever controls that
+/// account can claim any `sudo_user`, so it is only added, and ignored unless it looks like a user name.
+pub(crate) fn operator_name(user: String, sudo_user: Option<&str>) -> String {
+    let is_allowed = |c: char| c.is_alphanumeric() || r"._-@$\".contains(c);
+    let is_name = |name: &str| (1..=MAX_USER_NAME_BYTES).contains(&name.len()) && name.chars().all(is_allowed);
+    match sudo_user {
+        Some(name) if is_name(name) && name != user => format!("{user} (sudo: {name})"),
+        _ => user,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn sudo_user_is_added_only_if_it_is_a_name() {
+        assert_eq!(operator_name("root".to_owned(), Some("ada@example.org")), "root (sudo: ada@example.org)");
+        for claim in [None, Some(""), Some("root"), Some("ada) (sudo: bob"), Some("a\nb"), Some(&*"a".repeat(300))] {
+            assert_eq!(operator_name("root".to_owned(), claim), "root");
+        }
+    }
 
     #[test]
     fn user_name_falls_back_to_uid() {

@@ -5,14 +5,13 @@ use std::sync::Arc;
 use futures::stream::{self, Stream};
 
 use super::service::{Maintenance, emptied_key};
-use super::version::{MOVED, STORE_VERSION, write_version};
+use super::version::{MOVED, PREVIOUS_STORE_VERSION, STORE_VERSION, has_previous_layout, write_version};
 use crate::audit::AuditSnapshot;
-use crate::backend::identity_key;
-use crate::users::Directory;
-use crate::users::keys::USER;
-use postern_core::engine::{Result, records};
+use crate::backend::portal_key;
+use crate::users::tables::is_derived;
+use postern_core::engine::Result;
 use postern_core::metrics;
-use postern_core::model::{Timestamp, User};
+use postern_core::model::Timestamp;
 use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreError, StoredValue, Write};
 use postern_core::seal::Sealer;
 
@@ -66,16 +65,19 @@ impl Maintenance {
         }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;
-        let audit = if last_commit.is_none() { Some(AuditSnapshot::take(&self.backend).await?) } else { None };
+        let audit = if last_commit.is_none() { AuditSnapshot::take(&self.backend).await? } else { None };
         let scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
-        let sealer = Arc::clone(&self.backend.records.sealer);
-        let pages = stream::try_unfold((scan, sealer, audit), move |(mut scan, sealer, audit)| async move {
-            let Some(mut values) = scan.next().await? else { return Ok(None) };
-            values.retain(|value| value.is_long_lived(now) || is_account_data(&sealer, value));
-            values.retain(|value| !Directory::contains(&value.key));
+        let pages = stream::try_unfold(Some((scan, audit)), move |state| async move {
+            let Some((mut scan, audit)) = state else { return Ok(None) };
+            let Some(mut values) = scan.next().await? else {
+                let Some(audit) = audit else { return Ok(None) };
+                return Ok(Some((audit.finish().await?, None)));
+            };
+            values.retain(|value| value.is_long_lived(now) || is_unique_key(&value.key));
+            values.retain(|value| !is_derived(&value.key));
             values.retain_mut(|value| audit.as_ref().is_none_or(|audit| audit.roll_back(value)));
-            Ok(Some((values, (scan, sealer, audit))))
+            Ok(Some((values, Some((scan, audit)))))
         });
         Ok((position, pages))
     }
@@ -118,27 +120,17 @@ pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
 /// Store key for the checkpoint log, which records the store's lineage: one entry per backup, restore and embedded
 /// store startup.
 pub(super) fn checkpoints() -> Key {
-    identity_key("checkpoints")
+    portal_key("checkpoints")
 }
 
 /// The associated data of encrypted backup hashes.
 pub(super) fn backup_seal_key() -> Key {
-    identity_key("backup")
+    portal_key("backup")
 }
 
-/// Returns whether a store key refers to a user record or an account index entry.
-pub fn is_account_key(key: &Key) -> bool {
-    key.name() == USER || key.name().starts_with("account-of-")
-}
-
-/// Returns whether a value is an account or an index entry. These are backed up regardless of TTL.
-fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) -> bool {
-    match content {
-        Content::Record(record, _) if key.name() == USER => {
-            records::open::<User>(sealer, key, &record.value).is_ok_and(|user| user.account.is_some())
-        }
-        _ => is_account_key(key),
-    }
+/// Returns whether a key is one of an account's unique keys. They are backed up even if they expire within a day.
+pub fn is_unique_key(key: &Key) -> bool {
+    key.name().starts_with("account-of-")
 }
 
 /// Reverses [`Maintenance::mark_moved`].
@@ -147,9 +139,12 @@ fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) 
 ///
 /// Fails if the store is unavailable.
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreError> {
-    let key = identity_key("version");
+    let key = portal_key("version");
     let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
     let Some(found) = found else { return Ok(()) };
-    let version = STORE_VERSION.to_string().into_bytes();
-    store.write(Write::new(key, Expect::Revision(found.revision), version, None), now).await.map(drop)
+    let version = if has_previous_layout(store, now).await? { PREVIOUS_STORE_VERSION } else { STORE_VERSION };
+    store
+        .write(Write::new(key, Expect::Revision(found.revision), version.to_string().into_bytes(), None), now)
+        .await
+        .map(drop)
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::version::OpenError;
-use crate::backend::identity_key;
+use crate::backend::portal_key;
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
 use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
 use postern_core::rules::record_sizes;
@@ -39,7 +39,7 @@ pub(super) struct KeyInUse {
 }
 
 pub(super) fn list_key() -> Key {
-    identity_key("master-keys")
+    portal_key("master-keys")
 }
 
 async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreError> {

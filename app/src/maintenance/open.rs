@@ -8,7 +8,8 @@ use zeroize::Zeroizing;
 
 use super::master_keys;
 use super::version::{OpenError, STORE_VERSION, check_version};
-use crate::backend::{Adapters, Backend, Settings, identity_key};
+use crate::audit;
+use crate::backend::{Adapters, Backend, Settings, portal_key};
 use postern_core::engine::Records;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreError, Write};
@@ -27,7 +28,7 @@ pub(crate) async fn open_store(
     let store = &*adapters.store;
     let now = adapters.clock.now();
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
-    let version_key = identity_key("version");
+    let version_key = portal_key("version");
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
     // Another instance may have initialised the store since the check.
     check_version(&version)?;
@@ -59,7 +60,7 @@ async fn open_secret(
     initial: &[u8],
 ) -> Result<(StoredRecord, Zeroizing<Vec<u8>>), OpenError> {
     let store = &*adapters.store;
-    let key = identity_key(name);
+    let key = portal_key(name);
     let now = adapters.clock.now();
     let seal = |plaintext: &[u8]| sealer.seal(&key, plaintext, &*adapters.entropy);
     let LoadedRecord { mut value, revision } = load_or_create(store, &key, || seal(initial), now).await?;
@@ -72,7 +73,7 @@ async fn open_secret(
     Ok(((key, value), plaintext))
 }
 
-fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
+pub(super) fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
     Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
 }
 
@@ -111,15 +112,26 @@ pub async fn check(
     expected: Option<&str>,
     now: Timestamp,
 ) -> Result<StoreState, OpenError> {
-    if let Some(stamp) = store.load(&identity_key("version"), now).await? {
+    if let Some(stamp) = store.load(&portal_key("version"), now).await? {
         check_version(&stamp.value)?;
     }
+    check_identity(store, Sealer::new(masters).as_ref(), expected, now).await
+}
+
+/// Like [`check`], for a store of any version. `sealer` is `None` without a master key.
+pub(super) async fn check_identity(
+    store: &dyn Store,
+    sealer: Option<&Sealer>,
+    expected: Option<&str>,
+    now: Timestamp,
+) -> Result<StoreState, OpenError> {
     let mut found = load_identity(store, now).await?;
     if found.is_err() {
         if let Some(expected) = expected {
             return Err(OpenError::StoreEmptied(expected.to_owned()));
         }
-        let initial_keys = IDENTITY_RECORDS.into_iter().map(identity_key).chain([master_keys::list_key()]);
+        let initial_keys =
+            IDENTITY_RECORDS.into_iter().map(portal_key).chain([master_keys::list_key(), audit::initial_key()]);
         if store.is_empty_except(&initial_keys.collect::<Vec<_>>(), now).await? {
             return Ok(StoreState::Empty);
         }
@@ -128,10 +140,10 @@ pub async fn check(
         found = load_identity(store, now).await?;
     }
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
-    let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
-    let lookup = sealer.open(&identity_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
-    let Some(lookup) = lookup.filter(|_| is_canary(&sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
-    master_keys::check_keys(store, &sealer, now).await?;
+    let sealer = sealer.ok_or(OpenError::NoMasterKey)?;
+    let lookup = sealer.open(&portal_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
+    let Some(lookup) = lookup.filter(|_| is_canary(sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
+    master_keys::check_keys(store, sealer, now).await?;
     let identity = identity_text(&lookup);
     match expected {
         Some(expected) if expected != identity => {
@@ -145,7 +157,7 @@ pub async fn check(
 async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreError> {
     let mut records = [const { Vec::new() }; 3];
     for (name, record) in IDENTITY_RECORDS.into_iter().zip(&mut records) {
-        match store.load(&identity_key(name), now).await? {
+        match store.load(&portal_key(name), now).await? {
             Some(stored) => *record = stored.value,
             None => return Ok(Err(name)),
         }
@@ -156,11 +168,11 @@ async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<
 /// Returns an encrypted canary that proves possession of the master key to `Maintenance::verify_canary`; `None` without
 /// a master key.
 pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
-    Sealer::new(masters).map(|sealer| sealer.seal(&identity_key("canary"), CANARY, entropy))
+    Sealer::new(masters).map(|sealer| sealer.seal(&portal_key("canary"), CANARY, entropy))
 }
 
 pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
-    sealer.open(&identity_key("canary"), sealed).is_ok_and(|plaintext| plaintext.as_slice() == CANARY)
+    sealer.open(&portal_key("canary"), sealed).is_ok_and(|plaintext| plaintext.as_slice() == CANARY)
 }
 
 /// The records that identify the store of a portal.
@@ -176,14 +188,14 @@ pub(crate) struct StoreIdentity {
     pub(super) records: [StoredRecord; 3],
     pub(super) text: String,
     /// Whether the store was empty when it was opened.
-    pub(super) is_new: bool,
+    pub(crate) is_new: bool,
     /// When identity records were last found missing, in Unix milliseconds, or 0 if never.
     pub(super) lost_at: AtomicI64,
 }
 
 /// Store key for the marker that exists during the post-restore replay window.
 pub(super) fn restored_key() -> Key {
-    identity_key("restored")
+    portal_key("restored")
 }
 
 /// Returns the restore time if the post-restore replay window is still open.

@@ -15,9 +15,10 @@ use super::master_keys;
 use super::open::restored_key;
 use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
-use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, identity_key};
-use crate::users::keys::{USER, deletions_key};
-use crate::users::{Directory, FactorMethod, TOMBSTONE_LOG_LIMITS, address_of};
+use crate::audit;
+use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
+use crate::users::tables::{self, DELETIONS_LIMITS, USER};
+use crate::users::{FactorMethod, address_of};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{EmailAddress, Timestamp, User};
@@ -33,7 +34,7 @@ pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
 const MAX_MIGRATION_AGE: Duration = Duration::from_hours(24);
 
 /// Number of values per import batch.
-const IMPORT_BATCH: usize = 1_000;
+pub(super) const IMPORT_BATCH: usize = 1_000;
 
 /// Name of a vault's root record, and the store slot for data shared by all vaults.
 const VAULT: &str = "vault";
@@ -126,9 +127,10 @@ impl Merge {
     }
 
     fn drop_deleted_accounts(&mut self) {
-        let slots: BTreeSet<_> = self.deleted_accounts.iter().map(Vec::as_slice).collect();
+        let ids: BTreeSet<_> = self.deleted_accounts.iter().map(Vec::as_slice).collect();
+        let is_deleted = |key: &Key| key.identity_owner().is_some_and(|owner| ids.contains(owner.as_bytes()));
         for values in [&mut self.backup, &mut self.merged] {
-            let removed = values.extract_if(.., |(key, _), _| slots.contains(key.slot().as_bytes()));
+            let removed = values.extract_if(.., |(key, _), _| is_deleted(key));
             self.report.deleted_records += removed.filter(|((_, kind), _)| *kind == ValueKind::Record).count();
         }
     }
@@ -169,10 +171,10 @@ impl Restorer {
         let age = snapshot.as_of.until(self.now);
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These records are regenerated. The vault inactivity period restarts at the restore.
-        let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
-        backup.retain(|(key, _), _| !obsolete.contains(key) && !Directory::contains(key));
+        let obsolete = [portal_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
+        backup.retain(|(key, _), _| !obsolete.contains(key) && !tables::is_derived(key));
         let mut merge = Merge {
-            deleted_accounts: take_log(&mut backup, deletions_key()),
+            deleted_accounts: take_log(&mut backup, tables::deletions()),
             checkpoints: take_log(&mut backup, checkpoints()),
             backup,
             merged: Values::new(),
@@ -207,20 +209,20 @@ impl Restorer {
             merged.insert((key, kind), content);
         }
         merged.insert(
-            (deletions_key(), ValueKind::Log),
-            Content::Log(deleted_accounts, Some(self.now + TOMBSTONE_LOG_LIMITS.0)),
+            (tables::deletions(), ValueKind::Log),
+            Content::Log(deleted_accounts, Some(self.now + DELETIONS_LIMITS.0)),
         );
         merged.insert((checkpoints(), ValueKind::Log), Content::Log(history, None));
         RestorePlan { values: merged, report, now: self.now }
     }
 
     async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreError> {
-        let mut deleted = store.recent(&deletions_key(), TOMBSTONE_LOG_LIMITS.1, self.now).await?;
+        let mut deleted = store.recent(&tables::deletions(), DELETIONS_LIMITS.1, self.now).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
         merge.deleted_accounts = deleted;
         merge.drop_deleted_accounts();
 
-        let version = store.load(&identity_key("version"), self.now).await?;
+        let version = store.load(&portal_key("version"), self.now).await?;
         let version = version.map(|found| String::from_utf8_lossy(&found.value).into_owned()).unwrap_or_default();
         let is_closed = [MOVED, RESTORING].contains(&version.as_str());
         merge.report.is_move &= is_closed;
@@ -255,8 +257,18 @@ impl Restorer {
             }
         }
         self.keep_newer_vaults(merge, vaults);
+        let audit_log = self.take_audit_log(merge);
         self.drop_deleted(merge, store, with_vaults).await;
+        merge.backup.extend(audit_log.into_iter().map(map_entry));
         Ok(())
+    }
+
+    /// Removes the audit log from the backup, and returns the part of it that the newer store lacks.
+    fn take_audit_log(&self, merge: &mut Merge) -> Vec<StoredValue> {
+        let backup = merge.backup.extract_if(.., |(key, _), _| audit::is_audit_key(key));
+        let backup = backup.map(|((key, _), content)| StoredValue { key, content }).collect();
+        let newer = merge.merged.iter().map(|((key, _), content)| (key, content));
+        audit::merge_after_restore(backup, newer, &self.sealer, &*self.entropy)
     }
 
     /// Keeps the newer store's version of each fully readable vault. `vaults` is keyed by store slot.
@@ -297,7 +309,7 @@ impl Restorer {
             Content::Record(record, _) if key.name() == USER => {
                 !records::open::<User>(&self.sealer, key, &record.value).is_ok_and(|user| user.account.is_none())
             }
-            _ => matches!(key.name(), VAULT | "client"),
+            _ => key.name() == VAULT || record_kind(key) == "client",
         }
     }
 
@@ -328,14 +340,18 @@ impl Restorer {
         let mut absent = Vec::new();
         for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
             match content {
-                Content::Record(_, expires_at) => {
+                Content::Record(record, expires_at) => {
                     // Storage pages are dropped only together with their vault.
                     let owner = if is_vault_data(key) { Key::new(key.slot(), VAULT) } else { key.clone() };
                     // The scan skips damaged records, whereas loading one fails.
                     if !matches!(store.load(&owner, self.now).await, Ok(None)) {
                         continue;
                     }
-                    if key.name() == USER && expires_at.is_none_or(|expires_at| expires_at > self.now) {
+                    // In version 0.1.0, accounts expired and invitations ended without a tombstone.
+                    if key.name() == USER
+                        && expires_at.is_none_or(|expires_at| expires_at > self.now)
+                        && !records::open::<User>(&self.sealer, key, &record.value).is_ok_and(|user| user.is_invited())
+                    {
                         return;
                     }
                     absent.push(id.clone());
@@ -353,8 +369,10 @@ impl Restorer {
     /// Checks that a value is readable. If it is an account, ends its sessions and returns its address.
     fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<EmailAddress>, InternalError> {
         let sealed = match content {
-            Content::Record(record, _) if key.name() == USER => {
+            Content::Record(record, expires_at) if key.name() == USER => {
                 let mut user = records::open::<User>(&self.sealer, key, &record.value)?;
+                // An account from a backup of version 0.1.0 may still have an expiry.
+                *expires_at = expires_at.filter(|_| user.account.is_none());
                 user.sessions.clear();
                 if let Some(account) = &mut user.account {
                     account.end_sign_ins();
@@ -419,7 +437,7 @@ impl RestorePlan {
         on_progress: impl Fn(usize, usize),
     ) -> Result<RestoreReport, StoreError> {
         let Self { mut values, report, now } = self;
-        let version = identity_key("version");
+        let version = portal_key("version");
         if !report.used_newer_store {
             // A repeated restore must not mistake the partly overwritten store for a newer one.
             clear_log(store, checkpoints(), now).await?;
@@ -453,21 +471,21 @@ impl RestorePlan {
             let at = now.as_millis().to_string().into_bytes();
             store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODE_REPLAY_WINDOW)), now).await?;
         }
-        store.write(Write::new(Directory::incomplete_key(), Expect::Anything, Vec::new(), None), now).await?;
+        store.write(Write::new(tables::rebuild_marker(), Expect::Anything, Vec::new(), None), now).await?;
         write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)
     }
 }
 
 impl Maintenance {
-    /// Adds missing index entries to a restored store, rebuilds its directory and, except after a migration, queues an
+    /// Rebuilds the derived records of a restored store and, except after a migration, queues an
     /// email to every account that is enabled when the email is sent. `as_of` is the time of the snapshot.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Result<()> {
-        self.users.reindex_after_restore().await?;
+        self.rebuild_if_needed().await?;
         if report.is_move {
             return Ok(());
         }
@@ -482,7 +500,7 @@ impl Maintenance {
 
     async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
         let Some(user) = self.backend.records.decrypt_scanned::<User>(&value)? else { return Ok(()) };
-        if user.account.is_some() {
+        if user.account.is_some() && !user.is_invited() {
             self.emails.enqueue_restore_notice(value.key, as_of, now).await?;
         }
         Ok(())
@@ -508,9 +526,9 @@ fn is_vault_data(key: &Key) -> bool {
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
-/// Vaults are merged separately, each as a unit, and the directory is rebuilt.
+/// Vaults are merged separately, each as a unit, as is the log of deletions, and derived records are rebuilt.
 fn is_carried_over(key: &Key) -> bool {
-    key.slot() != PORTAL_SLOT && !is_vault_data(key) && !Directory::contains(key)
+    key.slot() != PORTAL_SLOT && *key != tables::deletions() && !is_vault_data(key) && !tables::is_derived(key)
 }
 
 fn take_log(values: &mut Values, key: Key) -> Vec<Vec<u8>> {
@@ -528,7 +546,7 @@ fn prepend_missing(log: &mut Vec<Vec<u8>>, entries: impl IntoIterator<Item = Vec
 
 /// Removes an existing value unless importing the planned one overwrites it. Importing a log appends, so entries that
 /// the store already has are removed from the plan.
-async fn reconcile(
+pub(super) async fn reconcile(
     store: &dyn Store,
     key: Key,
     existing: Content,

@@ -12,8 +12,9 @@ use data_encoding::HEXLOWER;
 use super::master_keys::register_newest;
 use super::open::{StoreIdentity, is_canary};
 use super::version::MOVED;
-use crate::backend::{Backend, identity_key};
+use crate::backend::{Backend, portal_key};
 use crate::email::EmailQueue;
+use crate::hardware_tokens::HardwareTokens;
 use crate::users::Users;
 use postern_core::engine::Result;
 use postern_core::model::Timestamp;
@@ -57,12 +58,19 @@ pub struct Maintenance {
     pub(super) backend: Arc<Backend>,
     pub(super) users: Users,
     pub(super) emails: EmailQueue,
+    pub(super) hardware_tokens: HardwareTokens,
     pub(super) identity: Arc<StoreIdentity>,
 }
 
 impl Maintenance {
-    pub(crate) fn new(users: Users, emails: EmailQueue, identity: Arc<StoreIdentity>) -> Self {
-        Self { backend: Arc::clone(&users.backend), users, emails, identity }
+    pub(crate) const fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        emails: EmailQueue,
+        hardware_tokens: HardwareTokens,
+        identity: Arc<StoreIdentity>,
+    ) -> Self {
+        Self { backend, users, emails, hardware_tokens, identity }
     }
 
     /// Returns whether the store was empty when this process opened it.
@@ -161,7 +169,7 @@ impl Maintenance {
         let mut value = [0; 16];
         self.backend.entropy.fill(&mut value);
         // Use a random store key, because instances may probe concurrently.
-        let key = identity_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
+        let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
         store.write(Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL)), now).await?;
         let found = store.load(&key, now).await?;
         store.delete(&key, Expect::Anything, now).await?;
@@ -171,5 +179,5 @@ impl Maintenance {
 
 /// Store key for the marker that tells other processes, such as `postern backup`, that the store was emptied.
 pub(super) fn emptied_key() -> Key {
-    identity_key("emptied")
+    portal_key("emptied")
 }

@@ -1,11 +1,14 @@
 //! The store's version stamp, and errors from opening a store.
 
-use crate::backend::identity_key;
+use crate::backend::portal_key;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Store, StoreError, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are rejected.
-pub(super) const STORE_VERSION: u32 = 5;
+pub(super) const STORE_VERSION: u32 = 6;
+
+/// The version that Postern 0.1.0 wrote, and that `postern upgrade` converts.
+pub(super) const PREVIOUS_STORE_VERSION: u32 = 5;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]
@@ -24,6 +27,16 @@ pub enum OpenError {
     MasterKeyMissing(String),
     #[error("the store has version {0}, this postern supports version {STORE_VERSION}")]
     UnsupportedVersion(String),
+    #[error(
+        "the store is from Postern 0.1.0: stop all instances, and run `postern upgrade`, which makes a backup first"
+    )]
+    NeedsUpgrade,
+    #[error("an upgrade of the store is running or was interrupted: repeat it with `postern upgrade`")]
+    UpgradeUnfinished,
+    #[error(
+        "Postern 0.1.0 has moved the store or has not finished restoring it: run `postern restore --undo-move`, repeat the restore with that version, or restore with --discard-newer"
+    )]
+    ClosedByPreviousVersion,
     #[error(
         "the store was moved with `postern backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
@@ -46,16 +59,29 @@ pub(super) const MOVED: &str = "moved";
 /// Sentinel version stamp for a restore in progress.
 pub(super) const RESTORING: &str = "restoring";
 
+/// Sentinel version stamp for an upgrade that is writing the new values.
+pub(super) const UPGRADING: &str = "upgrading";
+
+/// Sentinel version stamp for an upgrade that is deleting the old values.
+pub(super) const CLEANING_UP: &str = "upgrading: cleanup";
+
 /// Accepts only the version stamp that this binary writes.
 pub(super) fn check_version(stamp: &[u8]) -> Result<(), OpenError> {
     match &*String::from_utf8_lossy(stamp) {
         version if version.parse() == Ok(STORE_VERSION) => Ok(()),
+        version if version.parse() == Ok(PREVIOUS_STORE_VERSION) => Err(OpenError::NeedsUpgrade),
+        UPGRADING | CLEANING_UP => Err(OpenError::UpgradeUnfinished),
         MOVED => Err(OpenError::Moved),
         RESTORING => Err(OpenError::RestoreUnfinished),
         version => Err(OpenError::UnsupportedVersion(version.to_owned())),
     }
 }
 
+/// Returns whether a store whose stamp is a sentinel has the accounts or the audit log of 0.1.0. Scans the store.
+pub(super) async fn has_previous_layout(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
+    Ok(!store.slots("holder", now).await?.is_empty() || !store.slots("audit-head", now).await?.is_empty())
+}
+
 pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreError> {
-    store.write(Write::new(identity_key("version"), Expect::Anything, stamp.into(), None), now).await.map(drop)
+    store.write(Write::new(portal_key("version"), Expect::Anything, stamp.into(), None), now).await.map(drop)
 }

@@ -99,6 +99,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
     findings.extend(check_level_3(config).await.map(|finding| ("level 3", finding)));
+    findings.extend(check_audit_log(config).await.map(|finding| ("audit log", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
     if let Some(files) = config.certificate_files() {
@@ -128,9 +129,9 @@ fn check_origin(origin: &PublicOrigin) -> Finding {
 
 /// Lists what somebody without an account or an invitation can do.
 fn check_public_access(config: &Config) -> Finding {
-    let features = config.features;
+    let features = config.settings.features;
     let is_public = |availability| availability == Availability::Everyone;
-    let is_sign_up_open = matches!(config.sign_up, SignUp::Open);
+    let is_sign_up_open = matches!(config.settings.sign_up, SignUp::Open);
     let abilities = [
         (is_sign_up_open, "create an account (sign_up)"),
         (is_public(features.walkthrough), "use the walkthrough (features.walkthrough)"),
@@ -149,7 +150,7 @@ fn check_public_access(config: &Config) -> Finding {
 
 /// Lists the applications in which self-service sign-up makes level 3 no stronger than a mailbox.
 async fn check_level_3(config: &Config) -> Option<Finding> {
-    if config.sign_up == SignUp::Closed {
+    if config.settings.sign_up == SignUp::Closed {
         return None;
     }
     let mut names = BTreeSet::new();
@@ -171,6 +172,15 @@ async fn check_level_3(config: &Config) -> Option<Finding> {
         "anybody whose mailbox sign_up admits can create an account and add a key; limit `who` to groups for {names}"
     );
     (!names.is_empty()).then_some((Advice, text))
+}
+
+/// Warns before audit events are dropped. Returns `None` if the store cannot be read, which the store check reports.
+async fn check_audit_log(config: &Config) -> Option<Finding> {
+    let usage = operator::audit_usage(config).await.ok()?;
+    let memory =
+        if store::is_shared(config) { store::open(config).await.ok()?.identity_memory().await.ok()? } else { None };
+    let size = format!("takes {} of {} bytes (audit.max_bytes)", usage.bytes, usage.max_bytes);
+    Some(usage.warning(memory).map_or((Good, size), |warning| (Advice, warning)))
 }
 
 fn check_master_keys(keys: &MasterKeys) -> Finding {

@@ -10,6 +10,7 @@ mod progress;
 mod quorum;
 mod restore;
 mod serve;
+mod upgrade;
 
 use std::ffi::OsString;
 use std::io::{self, IsTerminal as _};
@@ -114,6 +115,13 @@ enum Command {
     /// Restores a backup and its journal (stop the portal first)
     #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
     Restore(RestoreArgs),
+    /// Backs up and converts a store of Postern 0.1.0
+    #[command(after_help = examples(&["upgrade"]))]
+    Upgrade {
+        /// Prints JSON
+        #[arg(long)]
+        json: bool,
+    },
     /// Re-encrypts all records with the newest master key
     #[command(after_help = examples(&["rotate-keys"]))]
     RotateKeys {
@@ -225,6 +233,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Clients(args) => operator::clients(config, args).await,
         Command::Backup { target, moves } => operator::backup(config, &target, moves).await,
         Command::Restore(args) => restore::restore(config, args).await,
+        Command::Upgrade { json } => upgrade::run(config, json).await,
         Command::RotateKeys { drop_old, json } => operator::run(config, Request::RotateKeys { drop_old }, json).await,
         Command::Health => health::run(config).await,
         Command::Quorum(_)
@@ -282,7 +291,7 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 36;
+    const SCREEN_ROWS: usize = 37;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {

@@ -1,7 +1,11 @@
 //! Upgrades: the store and the backup of every release must still sign people in with every kind of factor.
 //!
-//! `release_fixtures/` has one folder per release. To add that of the current version, run
+//! `release_fixtures/` has one folder per release, and two more with a whole [`organisation`] on version 0.1.0. To add
+//! that of the current version, run
 //! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::current`. Never change a released folder.
+
+mod organisation;
+mod upgrade;
 
 use std::fs::{self, File};
 use std::io;
@@ -16,7 +20,10 @@ use serde_json::{Value, json};
 use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 use testkit::process::{MASTER_KEY, Process};
+use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
+
+use self::organisation::Organisation;
 
 const ORIGIN: &str = "https://mfa.example.org";
 const REDIRECT_URI: &str = "https://wiki.example.org/callback";
@@ -26,6 +33,7 @@ const CREATED_AT: u64 = 1_800_000_000;
 const UPGRADED_AT: u64 = CREATED_AT + 24 * 60 * 60;
 
 const STORE_FILES: [&str; 2] = ["postern.redb", "store-id"];
+const REDIS_FILE: &str = "dump.rdb";
 const BACKUP_FILE: &str = "postern.backup";
 const MANIFEST_FILE: &str = "manifest.json";
 
@@ -46,6 +54,14 @@ struct Manifest {
     application: Application,
     jwks: Value,
     accounts: Vec<Account>,
+    #[serde(default, skip_serializing)]
+    organisation: Option<Organisation>,
+}
+
+impl Manifest {
+    fn read(folder: &Path) -> Self {
+        serde_json::from_slice(&fs::read(folder.join(MANIFEST_FILE)).expect("a manifest")).expect("a manifest")
+    }
 }
 
 #[derive(Serialize, Deserialize)]
@@ -99,10 +115,11 @@ impl Key {
     }
 }
 
-/// The real binary with the embedded store.
+/// The real binary, with the embedded store unless it is given Redis.
 struct Portal {
     process: Process,
     mail: SmtpServer,
+    redis: Option<RedisServer>,
 }
 
 impl Portal {
@@ -116,7 +133,47 @@ impl Portal {
             ("POSTERN_LIMITS_EMAILS_PER_NETWORK", "1000"),
         ]);
         process.set_clock(now);
-        Self { process, mail }
+        Self { process, mail, redis: None }
+    }
+
+    /// Returns a portal without data, at the time of the upgrade.
+    async fn empty(folder: &Path, store: StoreKind) -> Self {
+        let mut portal = Self::new(&Manifest::read(folder).master_key, UPGRADED_AT).await;
+        if store == StoreKind::Redis {
+            portal.start_redis();
+        }
+        portal
+    }
+
+    /// Returns a portal with the store in `folder`, at the time of the upgrade.
+    async fn with_store_of(folder: &Path) -> Self {
+        let mut portal = Self::empty(folder, StoreKind::Embedded).await;
+        if folder.join(format!("{REDIS_FILE}.gz")).exists() {
+            portal.unpack(folder, REDIS_FILE);
+            portal.start_redis();
+        } else {
+            for name in STORE_FILES {
+                portal.unpack(folder, name);
+            }
+        }
+        portal
+    }
+
+    /// Starts Redis, which loads its dump from the data directory if there is one.
+    fn start_redis(&mut self) {
+        let redis = RedisServer::start_with(&["--dir", &self.process.data_dir().to_string_lossy()]);
+        self.process.set("POSTERN_REDIS_URL", &redis.url());
+        self.redis = Some(redis);
+    }
+
+    /// Copies a file of a fixture to the data directory.
+    fn unpack(&self, folder: &Path, name: &str) {
+        let file = File::open(folder.join(format!("{name}.gz"))).expect("a fixture");
+        save(GzDecoder::new(file), &self.process.data_dir().join(name));
+    }
+
+    fn run_json(&self, args: &[&str]) -> Value {
+        serde_json::from_slice(&self.run(&[args, &["--json"]].concat())).expect("JSON")
     }
 
     /// Runs a command in the data directory, and returns its output.
@@ -255,7 +312,7 @@ async fn generate(folder: &Path) {
         let file = File::open(portal.process.data_dir().join(name)).expect("a file");
         save(GzEncoder::new(file, Compression::best()), &folder.join(format!("{name}.gz")));
     }
-    let manifest = Manifest { master_key: MASTER_KEY.to_owned(), application, jwks, accounts };
+    let manifest = Manifest { master_key: MASTER_KEY.to_owned(), application, jwks, accounts, organisation: None };
     let manifest = serde_json::to_string_pretty(&manifest).expect("JSON") + "\n";
     save(manifest.as_bytes(), &folder.join(MANIFEST_FILE));
 }
@@ -265,26 +322,41 @@ fn save(mut contents: impl io::Read, path: &Path) {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum StoreKind {
+    Embedded,
+    Redis,
+}
+
+/// Where the accounts of a portal come from.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Source {
+    /// A store of this version.
     Store,
+    /// An upgraded store, or one that is newer than the backup that has replaced it. Its grants have ended.
+    UpgradedStore,
+    /// A backup. What a restore invalidates is in "Effects of a restore" in `docs/operations.md`.
     Backup,
 }
 
-/// Starts from the store or the backup in `folder`. What a restore invalidates is in "Effects of a restore" in
-/// `docs/operations.md`.
-async fn verify(folder: &Path, source: Source) {
-    println!("{source:?} in {}", folder.display());
-    let manifest = fs::read(folder.join(MANIFEST_FILE)).expect("a manifest");
-    let Manifest { master_key, application, jwks, accounts } = serde_json::from_slice(&manifest).expect("a manifest");
-    let mut portal = Portal::new(&master_key, UPGRADED_AT).await;
+async fn verify_store(folder: &Path) {
+    println!("the store in {}", folder.display());
+    let portal = Portal::with_store_of(folder).await;
+    let was_upgraded = portal.run_json(&["upgrade"])["upgraded"] == true;
+    verify(portal, folder, if was_upgraded { Source::UpgradedStore } else { Source::Store }).await;
+}
+
+async fn verify_backup(folder: &Path, store: StoreKind) {
+    println!("the backup in {}, restored to {store:?}", folder.display());
+    let portal = Portal::empty(folder, store).await;
+    portal.unpack(folder, BACKUP_FILE);
+    portal.run(&["restore", BACKUP_FILE]);
+    verify(portal, folder, Source::Backup).await;
+}
+
+/// Starts a portal, and compares it with the manifest in `folder`.
+async fn verify(mut portal: Portal, folder: &Path, source: Source) {
+    let Manifest { application, jwks, accounts, organisation, .. } = Manifest::read(folder);
     let is_restored = source == Source::Backup;
-    for name in if is_restored { &[BACKUP_FILE][..] } else { &STORE_FILES } {
-        let file = File::open(folder.join(format!("{name}.gz"))).expect("a fixture");
-        save(GzDecoder::new(file), &portal.process.data_dir().join(name));
-    }
-    if is_restored {
-        portal.run(&["restore", BACKUP_FILE]);
-    }
     // TOTP codes from around the time of a restore are rejected.
     let now = UPGRADED_AT + 5 * 60;
     portal.process.set_clock(now);
@@ -293,7 +365,7 @@ async fn verify(folder: &Path, source: Source) {
     for account @ Account { address, factor, subject, refresh_token } in &accounts {
         let refresh = [("grant_type", "refresh_token"), ("refresh_token", refresh_token)];
         let refreshed = portal.request_tokens(&application, &refresh).await;
-        assert_eq!(refreshed.status, if is_restored { 400 } else { 200 }, "{address}: {}", refreshed.body);
+        assert_eq!(refreshed.status, if source == Source::Store { 200 } else { 400 }, "{address}: {}", refreshed.body);
 
         let browser = portal.sign_in(account, now, if is_restored { SKIPPED_HOTP_CODES } else { 0 }).await;
         let is_invalidated = is_restored && matches!(factor, Factor::RecoveryCode { .. });
@@ -302,6 +374,9 @@ async fn verify(folder: &Path, source: Source) {
             assert_eq!(&portal.authorize(&mut browser, &application).await.0, subject, "{address}");
         }
     }
+    if let Some(organisation) = organisation {
+        organisation.verify(&portal, source, now).await;
+    }
     portal.run(&["audit", "verify"]);
 }
 
@@ -309,14 +384,31 @@ fn releases() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/integration/release_fixtures")
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn store_and_backup_of_every_release_sign_in_with_every_factor() {
+fn fixtures() -> Vec<PathBuf> {
     let entries = fs::read_dir(releases()).expect("a directory").map(|entry| entry.expect("an entry").path());
     let folders: Vec<_> = entries.filter(|path| path.is_dir()).collect();
     assert!(folders.contains(&releases().join("0.1.0")), "{folders:?}");
-    for folder in folders {
-        verify(&folder, Source::Store).await;
-        verify(&folder, Source::Backup).await;
+    folders
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn store_of_every_release_signs_in_with_every_factor() {
+    for folder in fixtures() {
+        verify_store(&folder).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_of_every_release_signs_in_with_every_factor_on_the_embedded_store() {
+    for folder in fixtures() {
+        verify_backup(&folder, StoreKind::Embedded).await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_of_every_release_signs_in_with_every_factor_on_redis() {
+    for folder in fixtures() {
+        verify_backup(&folder, StoreKind::Redis).await;
     }
 }
 
@@ -324,8 +416,8 @@ async fn store_and_backup_of_every_release_sign_in_with_every_factor() {
 async fn current_version_generates_fixtures_that_sign_in_with_every_factor() {
     let generated = tempfile::tempdir().expect("a directory");
     generate(generated.path()).await;
-    verify(generated.path(), Source::Store).await;
-    verify(generated.path(), Source::Backup).await;
+    verify_store(generated.path()).await;
+    verify_backup(generated.path(), StoreKind::Embedded).await;
     if std::env::var_os("SAVE_RELEASE_FIXTURES").is_some() {
         let folder = releases().join(env!("CARGO_PKG_VERSION"));
         fs::create_dir(&folder).expect("this version has no fixtures yet");

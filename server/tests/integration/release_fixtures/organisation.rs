@@ -1,0 +1,163 @@
+//! What the fixtures `0.1.0-embedded` and `0.1.0-redis` have besides accounts with factors.
+//!
+//! Both have the same history, made with version 0.1.0. The local part of each address says what the account is for.
+//!
+//! 1. Accounts, groups, a role, hardware tokens, applications, invitations, API keys and a vault were made.
+//! 2. `earlier.backup` was written.
+//! 3. An account was disabled and one deleted, a passkey removed and one reported, an invitation revoked, an
+//!    application removed, an API key disabled, and a factor throttled.
+//! 4. The server was stopped. `backups/` has its scheduled backup and its journal.
+//! 5. `queued@example.org` was invited, whose email is still in the queue, and `postern.backup` was written.
+//!
+//! The keys in `dump.rdb` have no time to live, because Redis would compare it with the real time.
+
+use reqwest::Method;
+use serde::Deserialize;
+use serde_json::{Value, json};
+use testkit::phone::Phone;
+
+use super::{Key, Portal, Source, text};
+
+#[derive(Deserialize)]
+pub(super) struct Organisation {
+    admin_token: String,
+    deleted_user_name: String,
+    removed_passkey: Key,
+    suspended_passkey: Key,
+    /// The path and query of an unused "This wasn't me" link.
+    report_link: String,
+    api_keys: ApiKeys,
+    api_user: ApiUser,
+    /// The number of events after step 5, which added one.
+    audit_events: usize,
+}
+
+#[derive(Deserialize)]
+struct ApiKeys {
+    working: ApiKey,
+    disabled: ApiKey,
+    suspended: ApiKey,
+}
+
+#[derive(Deserialize)]
+struct ApiKey {
+    key: String,
+    secret: String,
+}
+
+#[derive(Deserialize)]
+struct ApiUser {
+    id: String,
+    uri: String,
+}
+
+impl Organisation {
+    /// Compares a running portal with the history, up to step 4.
+    pub(super) async fn verify(&self, portal: &Portal, source: Source, now: u64) {
+        self.verify_audit_log(portal);
+        self.verify_accounts(portal, source).await;
+        self.verify_revocations(portal).await;
+        self.verify_api_keys_and_vault(portal, now).await;
+        verify_invitations(portal).await;
+    }
+
+    fn verify_audit_log(&self, portal: &Portal) {
+        let events = audit_events(portal);
+        let upgrade = events.iter().find(|event| event["action"] == "store.upgraded").expect("an event");
+        assert_eq!(upgrade["detail"], "from 0.1.0, whose audit log was intact");
+        let old: Vec<_> = events.iter().filter(|event| text(&event["time"]).starts_with("2027-01-15")).collect();
+        // One event is ten days older, and that of step 5 is not in the journal.
+        assert!(old.len() >= self.audit_events - 2, "{} events", old.len());
+        assert!(old.iter().any(|event| event["action"] == "account.deleted" && event["subject"] == "deleted"));
+    }
+
+    async fn verify_accounts(&self, portal: &Portal, source: Source) {
+        let is_restored = source == Source::Backup;
+        let grace = show(portal, "totp");
+        assert_eq!(grace["display_name"], "Grace Hopper");
+        assert_eq!(grace["groups"], json!(["finance", "staff"]));
+        assert_eq!(grace["app_passwords"], usize::from(!is_restored));
+        assert_eq!(show(portal, "married")["former_addresses"], json!(["maiden@example.org"]));
+        assert_eq!(show(portal, "married")["user_name"], "maiden");
+        assert_eq!(show(portal, "email-code")["unconfirmed_tokens"], json!(["TK3"]));
+        assert!(list(&show(portal, "locked")["activity"]).iter().any(|event| event["what"] == "WrongAnswers"));
+        let tokens = portal.run_json(&["tokens", "list"]);
+        let confirmed: Vec<_> = list(&tokens).iter().map(|token| token["confirmed"] == true).collect();
+        assert_eq!(confirmed, [true, true, false, false]);
+
+        let admin = show(portal, "admin");
+        assert_eq!(admin["role"], "administrator");
+        assert!(list(&admin["factors"]).iter().any(|factor| factor["confirmed_for_role"] == true));
+        let mut browser = portal.browser();
+        let request = browser.request(Method::GET, "/api/v1/admin/accounts").bearer_auth(&self.admin_token);
+        assert_eq!(browser.send(request).await.status, if is_restored { 401 } else { 200 });
+        assert!(browser.open(&self.report_link).await.has_form("/forms/not-me"));
+    }
+
+    async fn verify_revocations(&self, portal: &Portal) {
+        assert!(show(portal, "disabled")["disabled_at"].is_string());
+        assert!(!succeeds(portal, &["accounts", "show", "deleted@example.org"]));
+        for reserved in ["deleted@example.org", "maiden@example.org"] {
+            assert!(!succeeds(portal, &["accounts", "set-address", "hotp@example.org", reserved]), "{reserved}");
+        }
+        let people = format!("address,username\nsuccessor@example.org,{}\n", self.deleted_user_name);
+        std::fs::write(portal.process.data_dir().join("people.csv"), people).expect("a writable directory");
+        assert!(!succeeds(portal, &["accounts", "invite", "--file", "people.csv"]), "the user name is retired");
+
+        assert!(list(&show(portal, "reported")["factors"]).iter().any(|factor| factor["suspended"] == true));
+        for key in [&self.removed_passkey, &self.suspended_passkey] {
+            let mut browser = portal.browser();
+            let assertion = key.sign(&browser.api_post("/passkeys/authentication", json!({})).await);
+            browser.api(Method::PUT, "/passkeys/authentication", assertion).await;
+            assert_ne!(browser.get("/account").await.status, 200, "key {}", key.seed);
+        }
+        let applications = portal.run_json(&["apps", "list"]);
+        let names: Vec<_> = list(&applications).iter().map(|application| text(&application["name"])).collect();
+        assert_eq!(names, ["Intranet", "Wiki"]);
+    }
+
+    async fn verify_api_keys_and_vault(&self, portal: &Portal, now: u64) {
+        let ApiKeys { working, disabled, suspended } = &self.api_keys;
+        let path = format!("/api/v1/mfa/totp/{}/validate", self.api_user.id);
+        let code = json!({ "code": Phone::scan(&self.api_user.uri).code_at(now) });
+        let mut client = portal.browser();
+        for (ApiKey { key, secret }, status) in [(working, 200), (disabled, 401), (suspended, 401)] {
+            let request = client.request(Method::POST, &path).json(&code);
+            let response = client.send(request.header("x-mfa-apikey", key).header("x-mfa-apisecret", secret)).await;
+            assert_eq!(response.status, status, "{key}: {}", response.body);
+        }
+        let request = client.request(Method::GET, "/api/v1/vault/totps").header("x-user-hash", "fixture");
+        assert_eq!(client.send(request).await.expect(200)["totps"][0]["enc_secret"], "ciphertext");
+    }
+}
+
+async fn verify_invitations(portal: &Portal) {
+    assert!(!succeeds(portal, &["accounts", "show", "revoked@example.org"]));
+    assert_eq!(show(portal, "expired")["groups"], json!(["staff"]));
+    for (address, signs_in) in [("invited@example.org", true), ("expired@example.org", false)] {
+        let mut browser = portal.browser();
+        portal.pass_email_step(&mut browser, address).await;
+        assert_eq!(browser.get("/account").await.status == 200, signs_in, "{address}");
+    }
+    let ida = show(portal, "invited");
+    assert_eq!(ida["user_name"], "ida");
+    assert_eq!(ida["display_name"], "Ida Invited");
+    assert_eq!(ida["groups"], json!(["staff"]));
+}
+
+pub(super) fn audit_events(portal: &Portal) -> Vec<Value> {
+    let lines = String::from_utf8(portal.run(&["audit", "export"])).expect("UTF-8");
+    lines.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
+}
+
+fn show(portal: &Portal, local_part: &str) -> Value {
+    portal.run_json(&["accounts", "show", &format!("{local_part}@example.org")])
+}
+
+fn succeeds(portal: &Portal, args: &[&str]) -> bool {
+    portal.process.command(args).output().expect("the binary is built").status.success()
+}
+
+fn list(value: &Value) -> &[Value] {
+    value.as_array().expect("an array")
+}
