@@ -114,7 +114,7 @@ impl Postern {
         for _ in 0..5 {
             services.totp.verify(&context, &code(&wrong_code)).await.expect_err("wrong");
         }
-        services.users.indexer.flush().await.expect("a store");
+        services.upkeep.catch_up().await.expect("a store");
         drop((services, store));
         self
     }

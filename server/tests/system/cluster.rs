@@ -7,7 +7,7 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 use postern::config::RedisSettings;
 use postern::store::RedisStore;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, LoadedRecord, Store, Write, WriteOutcome};
+use postern_core::port::{Commit, Expect, Key, Lane, LoadedRecord, NewJob, RecordChange, Store, Write, WriteOutcome};
 use testkit::redis::RedisServer;
 use testkit::wait::block_until;
 use tokio::sync::MutexGuard;
@@ -42,6 +42,21 @@ async fn slot_listing_covers_all_nodes_and_fails_if_one_is_down() {
     assert_eq!(store.slots("here", now).await.expect("the store responds"), expected);
     nodes[1].stop();
     store.slots("here", now).await.expect_err("no partial result");
+}
+
+#[tokio::test]
+async fn commit_of_several_identity_slots_and_a_job_goes_to_one_node() {
+    let nodes = RedisServer::start_cluster_of_three();
+    let store = RedisStore::connect(&cluster_url(&nodes)).await.expect("a connection");
+    let keys: Vec<Key> = (0..20).map(|owner| Key::ordered(Key::identity_slot(owner), "list", "position")).collect();
+    let insert = |key: &Key| RecordChange::from(Write::new(key.clone(), Expect::Absent, vec![1], None));
+    let later = NOW + std::time::Duration::from_mins(1);
+    let job = NewJob { lane: Lane::FollowUp, value: vec![2], due: NOW, expires_at: later };
+    let commit = Commit { records: keys.iter().map(insert).collect(), jobs: vec![job], ..Commit::default() };
+    store.commit(commit, NOW).await.expect("the store responds");
+    assert!(store.load_each(&keys, NOW).await.expect("the store responds").iter().all(Option::is_some));
+    assert_eq!(store.lease(Lane::FollowUp, later, NOW).await.expect("a reply").map(|job| job.value), Some(vec![2]));
+    assert_eq!(nodes.iter().filter(|node| node.cli(&["dbsize"]) != "0").count(), 1);
 }
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern::store::RedisStore;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, Lane, NewJob, Store, Write};
+use postern_core::port::{Commit, Expect, Key, Lane, NewJob, Store, Write};
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;
@@ -127,6 +127,24 @@ async fn job_that_moves_before_its_queue_is_not_dropped() {
     store.lease(Lane::Urgent, later, NOW).await.expect_err("the job is on another node");
     migration.finish();
     assert_eq!(store.lease(Lane::Urgent, later, NOW).await.expect("a reply").map(|job| job.value), Some(vec![1]));
+}
+
+/// All keys that the script declares are still on the old node, so it starts, but it cannot create the job there.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn commit_whose_job_is_refused_during_a_migration_changes_nothing() {
+    let nodes = RedisServer::start_cluster_of_three();
+    let store = RedisStore::connect(&url(&nodes)).await.expect("a connection");
+    let key = Key::new(Key::identity_slot("ada"), "user");
+    let commit = |value: u8| Commit {
+        jobs: vec![NewJob { lane: Lane::Bulk, value: vec![value], due: NOW, expires_at: NOW + Duration::from_mins(1) }],
+        ..Commit::from(Write::new(key.clone(), Expect::Anything, vec![value], None))
+    };
+    store.commit(commit(1), NOW).await.expect("a commit");
+    let job_key = nodes.each_ref().map(|node| node.cli(&["keys", "*:job:*"])).concat();
+    let migration = Migration::begin(&nodes, &job_key);
+    store.commit(commit(2), NOW).await.expect_err("new keys belong to another node");
+    migration.finish();
+    assert_eq!(store.load(&key, NOW).await.expect("a read").map(|record| record.value), Some(vec![1]));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

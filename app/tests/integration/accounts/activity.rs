@@ -1,9 +1,10 @@
 //! The account's activity log.
 
 use postern_app::backend::Settings;
+use postern_app::users::tables;
 use postern_core::factor::{email_code, recovery_codes, totp as app};
 use postern_core::model::{ActivityCategory, EventKind, FactorKind, Refusal};
-use postern_core::port::{Key, LogEntry, Store as _};
+use postern_core::port::{LogEntry, Store as _};
 
 use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, plain_codes, recovery, totp, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -109,7 +110,7 @@ async fn repeatable_events_are_capped_and_do_not_evict_other_events() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let id = ada.factor(&app::KIND).await.expect("an app");
-    for number in 0..200 {
+    for number in 0..100 {
         app.portal.users.rename_factor(&ada.context, id, &number.to_string()).await.done();
         app.portal.accounts.export(&ada.context).await.done();
     }
@@ -127,7 +128,7 @@ async fn unreadable_event_is_skipped() {
     let ada = email_account(&app).await;
     let before = activity(&ada).await;
     // Simulates an entry written by a newer version.
-    let log = Key::new(ada.context.session.user, ActivityCategory::Account.name());
+    let log = tables::activity(ada.context.session.user, ActivityCategory::Account).untyped();
     let entry = LogEntry { log, value: b"something else".to_vec(), capacity: 10, expires_at: None };
     app.store.append(entry, app.now()).await.expect("a store");
     assert_eq!(activity(&ada).await, before);

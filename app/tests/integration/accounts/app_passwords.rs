@@ -21,7 +21,7 @@ pub const WIKI: &str = "https://wiki.example.org/";
 const CODE_HOST_URL: &str = "https://code.example.org/";
 const DAY: Duration = Duration::from_hours(24);
 
-fn gate(app: &TestApp) -> Gate {
+fn settings() -> GateSettings {
     let rule = |host: &str, path: Option<&str>, level, max_age, allowed: &str| {
         let allowed = allowed.split_whitespace().map(|allowed| allowed.parse::<Member>().expect(allowed));
         Rule {
@@ -45,7 +45,12 @@ fn gate(app: &TestApp) -> Gate {
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
     let cookie_domains = vec!["example.org".to_owned()];
-    Gate::new(app.portal.users.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+    GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
+}
+
+fn gate(app: &TestApp) -> Gate {
+    let portal = &app.portal;
+    Gate::new(portal.backend.clone(), portal.users.clone(), portal.repository.clone(), settings())
 }
 
 pub const CALENDAR: AppPasswordRequest<'_> =

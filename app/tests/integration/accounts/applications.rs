@@ -36,7 +36,7 @@ pub fn accepted<T, R: Debug>(answer: Result<T, UseCaseError<R>>) -> Option<T> {
 /// Registers the applications. All stores get the same signing keys, because generating an RSA key is slow.
 pub async fn register(app: &TestApp, clients: &[Client]) {
     static KEYS: OnceCell<Vec<u8>> = OnceCell::const_new();
-    let key = Key::new("oidc", "oidc-keys");
+    let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");
     let generate = async || {
         let other = TestApp::open().await;
         other.portal.admin.rotate_signing_keys(true).await.done();
@@ -73,7 +73,12 @@ impl Client {
         ]);
         let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
         let request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
-        Some(accepted(oidc.authorize(context, &application, &request, browser.app.now()).await)?.expose().clone())
+        let state = accepted(browser.app.portal.users.load_session_state(context).await)?;
+        Some(
+            accepted(oidc.authorize(context, &state, &application, &request, browser.app.now()).await)?
+                .expose()
+                .clone(),
+        )
     }
 
     pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {
@@ -105,13 +110,13 @@ pub fn reported_level(tokens: &TokenResponse) -> u8 {
 
 /// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles.
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
-    app.portal.users.indexer.catch_up().await.expect("a store");
+    app.portal.upkeep.catch_up().await.expect("a store");
     let queue = &app.portal.oidc.logouts;
     let mut delivered = BTreeSet::new();
     while let Some(logout) = queue.lease().await.expect("a store") {
         let session = claim(&logout.token, "sid").split('.').next().expect("a session handle").to_owned();
         delivered.insert((claim(&logout.token, "aud"), session));
-        queue.complete(logout, Ok(())).await.expect("a store");
+        queue.record_attempt(logout, Ok(())).await.expect("a store");
     }
     delivered
 }

@@ -180,7 +180,10 @@ async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases
     let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24), ..Settings::default() }).await;
     with_totp(&app).await;
     assert_eq!(app.portal.admin.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved.into());
-    app.advance(HOUR * 24 * 400);
+    for _ in 0..2 {
+        app.portal.upkeep.delete_unused_accounts().await.expect("a store");
+        app.advance(HOUR * 24 * 400);
+    }
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     app.portal.admin.release_address(&ada_address()).await.done();
     email_account(&app).await;

@@ -40,7 +40,7 @@ async fn deletion_leaves_only_rate_limits_tombstones_and_audit_events() {
     app.portal.accounts.delete(&ada.context, "ada.byron@EXAMPLE.org", true).await.done();
     let mut remaining: BTreeSet<String> =
         stored_keys(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
-    remaining.retain(|name| !name.starts_with("audit"));
+    remaining.retain(|name| !name.starts_with("audit") && !name.starts_with("people-changed"));
     assert!(remaining.remove("account-of-name"), "the user name is never reused");
     assert!(remaining.remove("account-of-credential"), "a tombstone lets browsers delete the passkey");
     // Rate limit counters (TTL of an hour at most) remain, so that deleting the account cannot reset them. The guess

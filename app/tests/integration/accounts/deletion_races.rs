@@ -27,7 +27,12 @@ where
         match (deletion.await.expect("no panic"), operation.await.expect("no panic")) {
             (Ok(()), other) => {
                 deleted += 1;
-                assert_eq!(other.refusal(), Refusal::NoSession, "both, after {delete_delay} or {other_delay} calls");
+                // The deletion also removes the email codes of the sessions that it ends.
+                let refusal = other.refusal();
+                assert!(
+                    matches!(refusal, Refusal::NoSession | Refusal::NoPendingCode),
+                    "{refusal:?} after {delete_delay} or {other_delay} calls"
+                );
             }
             (rejected, other) => {
                 survived += 1;

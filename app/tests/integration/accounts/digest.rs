@@ -27,7 +27,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     let later = app
         .notifications_sent_by(async {
             app.portal.accounts.export(&ada.context).await.done();
-            app.advance(STEP_UP_WINDOW);
+            app.deliver_and_wait_for_digest().await;
         })
         .await;
     assert_eq!(with_subject(&later, "The data of your account was exported").len(), 1, "another kind is not held back");
@@ -58,7 +58,7 @@ async fn digest_is_sent_after_store_failure_at_any_call() {
         let later = app
             .notifications_sent_by(async {
                 rename_repeatedly(&ada, 1).await;
-                app.advance(STEP_UP_WINDOW);
+                app.deliver_and_wait_for_digest().await;
             })
             .await;
         assert!(!with_subject(&later, "More changes to your account").is_empty(), "after {calls} calls");
@@ -95,7 +95,7 @@ async fn digest_combines_all_event_kinds_across_instances() {
     let emails = app
         .notifications_sent_by(async {
             rename_repeatedly(&ada, 5).await;
-            app.advance(STEP_UP_WINDOW);
+            app.deliver_and_wait_for_digest().await;
         })
         .await;
     let digests = with_subject(&emails, "More changes to your account");
@@ -116,7 +116,7 @@ async fn using_not_me_link_100_times_sends_at_most_four_emails() {
                 // Errors are ignored here; `reports.rs` tests that the link is single-use.
                 let _ = app.portal.reports.report(&app.visitor().await.context, &link).await;
             }
-            app.advance(STEP_UP_WINDOW);
+            app.deliver_and_wait_for_digest().await;
         })
         .await;
     assert!((1..=4).contains(&emails.len()), "{} emails", emails.len());

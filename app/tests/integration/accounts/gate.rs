@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use postern_app::backend::Settings;
+use postern_app::clients::ClientRefusal;
 use postern_app::gate::{
-    Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
+    AccessVerdict, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
 };
 use postern_core::model::{FactorStrength, Network};
 use postern_core::rules::gate::{
@@ -12,14 +13,16 @@ use postern_core::rules::gate::{
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
+use crate::accounts::app_passwords::CALENDAR;
+use crate::accounts::applications::{Client, register};
 use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 const WIKI: &str = "https://wiki.example.org/";
 const CODE_HOST_URL: &str = "https://code.example.org/";
 
-/// Returns a gate with one host per assurance level. Level 3 also requires a recent verification.
-fn gate(app: &TestApp) -> Gate {
+/// Returns rules with one host per assurance level. Level 3 also requires a recent verification.
+fn settings() -> GateSettings {
     let rule = |host: &str, level: u8| Rule {
         hosts: vec![HostPattern::parse(host).expect(host)],
         paths: Vec::new(),
@@ -31,7 +34,12 @@ fn gate(app: &TestApp) -> Gate {
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
     let cookie_domains = vec!["example.org".to_owned()];
-    Gate::new(app.portal.users.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+    GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
+}
+
+fn gate(app: &TestApp) -> Gate {
+    let portal = &app.portal;
+    Gate::new(portal.backend.clone(), portal.users.clone(), portal.repository.clone(), settings())
 }
 
 fn target(url: &str) -> Target {
@@ -193,4 +201,32 @@ async fn gate_cookie_lasts_as_long_as_configured_session() {
     }
     app.advance(MINUTE);
     assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it() {
+    let app = TestApp::open().await;
+    let portal = &app.portal;
+    portal.gate.replace_settings(settings());
+    let application = Client { id: "wiki", level: 1, who: None };
+    register(&app, &[application]).await;
+    let (_, mut key) = with_key(&app).await;
+    portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.advance(MINUTE);
+    let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
+
+    let state = portal.users.load_session_state(&bob.context).await.done();
+    let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state);
+    assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
+    assert_eq!(portal.admin.check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
+    assert!(application.authorize(&bob).await.is_none());
+    assert!(bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.is_err());
+    let refused = portal.clients.keep_owned(&bob.context, "").await;
+    assert!(matches!(refused, Err(UseCaseError::Refused(ClientRefusal::AddressNotProved))), "{refused:?}");
+
+    bob.verify_address(BOB).await;
+    assert!(check(&portal.gate, WIKI, &[&pass(&portal.gate, &bob, WIKI).await]).await.is_ok());
+    assert!(portal.admin.check_access(&BOB, WIKI).await.done().is_allowed());
+    assert!(application.authorize(&bob).await.is_some());
+    bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
 }

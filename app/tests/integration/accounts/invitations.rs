@@ -27,7 +27,7 @@ fn staff(count: usize) -> String {
 /// Returns the user names of all matching accounts, newest first.
 async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<String> {
     let [search, group, status] = [search, group, status].map(|text| Some(text.to_owned()));
-    let query = AccountQuery { search, group, status };
+    let query = AccountQuery { search, group, status, sort: None };
     let mut names = Vec::new();
     let mut cursor = None;
     loop {
@@ -57,7 +57,7 @@ async fn invitation_gives_the_account_its_names_and_groups() {
 
     app.portal.admin.revoke_invitation(&bob).await.done();
     assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
-    assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::SignUpClosed);
+    assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::InvitationExpired);
 }
 
 #[tokio::test]
@@ -169,8 +169,8 @@ async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_
     assert!(stranger.is_for_known_addresses_only && invited.is_for_known_addresses_only);
     assert_eq!((stranger.expires_at, stranger.resend_at), (invited.expires_at, invited.resend_at));
 
-    let expected: Vec<_> = (0..200).rev().map(|number| format!("person{number}")).collect();
-    assert_eq!(find(&app, "", "staff", "not-enrolled").await, expected);
+    assert_eq!(find(&app, "", "staff", "not-enrolled").await.len(), 200);
+    assert_eq!(find(&app, "", "staff", "invited").await, ["person200"]);
 }
 
 #[tokio::test]

@@ -107,7 +107,6 @@ async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anythi
     admin.disable(&role_address).await.done();
     assert_eq!(admin.enable(&role_address).await.refusal(), AdminRefusal::FormerAddress);
 
-    admin.release_address(&role_address.parse().expect("an address")).await.done();
     app.visitor().await.sign_in(role_address).await;
     admin.set_group(&role_address, &group, true).await.done();
     assert_eq!(admin.account(&ADA).await.done().groups, [], "the successor got the group");

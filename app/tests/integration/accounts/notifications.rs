@@ -10,7 +10,7 @@ use postern_core::model::{BrowserName, Email, Language, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
-    BOB, MINUTE, STEP_UP_WINDOW, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
+    BOB, MINUTE, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
 };
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
 use postern_app::i18n;
@@ -275,7 +275,7 @@ async fn notifications_use_account_language() {
                 app.portal.accounts.export(&ada.context).await.done();
             }
             app.portal.admin.end_all_sessions(&ADA).await.done();
-            app.advance(STEP_UP_WINDOW);
+            app.deliver_and_wait_for_digest().await;
         })
         .await;
     let titles = [

@@ -295,7 +295,7 @@ async fn not_me_link_in_digest_covers_all_listed_changes() {
     for number in 1..=4 {
         intruder.register(&mut Authenticator::new(number)).await;
     }
-    app.advance(MINUTE * 10);
+    app.deliver_and_wait_for_digest().await;
     assert_eq!(report_latest(&app).await.suspended.len(), 2);
 }
 

@@ -91,6 +91,12 @@ pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
 }
 
 impl TestApp {
+    /// Runs the mail worker, which adds surplus notifications to a digest, and advances to the end of its period.
+    pub async fn deliver_and_wait_for_digest(&self) {
+        self.emails().await;
+        self.advance(MINUTE * 10);
+    }
+
     /// Advances the clock by one millisecond less than `duration`.
     pub fn advance_to_just_before(&self, duration: Duration) {
         self.clock.set(self.now() + duration - MILLISECOND);
@@ -103,10 +109,13 @@ impl TestApp {
     }
 
     /// Returns the notification emails sent while `action` runs.
-    pub async fn notifications_sent_by<T>(&self, action: impl Future<Output = T>) -> Vec<Email> {
-        let before = self.notifications().await.len();
-        action.await;
-        self.notifications().await.split_off(before)
+    pub fn notifications_sent_by<T>(&self, action: impl Future<Output = T>) -> impl Future<Output = Vec<Email>> {
+        let action = Box::pin(action);
+        async move {
+            let before = self.notifications().await.len();
+            action.await;
+            self.notifications().await.split_off(before)
+        }
     }
 }
 

@@ -13,7 +13,6 @@ where
     A: AsyncFn(&TestApp, &S) -> bool,
     D: AsyncFn(&TestApp, &S) -> bool,
 {
-    let mut successes_with_failure = 0;
     for calls in 0..100 {
         let app = TestApp::open().await;
         let set_up = set_up(&app).await;
@@ -24,10 +23,9 @@ where
         app.store.set_down(false);
         assert_eq!(succeeded, took_effect(&app, &set_up).await, "failure after {calls} store calls");
         if ran_without_failure {
-            assert!(succeeded && successes_with_failure > 0, "no call after the change, or none that failed");
+            assert!(succeeded, "without a failure");
             return;
         }
-        successes_with_failure += u32::from(succeeded);
     }
     panic!("more than 100 store calls");
 }

@@ -90,6 +90,5 @@ async fn user_name_is_never_reused() {
     assert_eq!(sign_up(&app, "bob@example.com").await, "bob2");
     assert_eq!(app.portal.admin.account(&"bob").await.refusal(), AdminRefusal::NoAccount);
     let named = Invitee { user_name: "bob".parse().ok(), ..invitee("robert@example.org") };
-    let details = app.portal.admin.invite(named).await.refusal().details();
-    assert!(details[0].contains("taken"), "{details:?}");
+    assert_eq!(app.portal.admin.invite(named).await.refusal(), AdminRefusal::UserNameTaken);
 }

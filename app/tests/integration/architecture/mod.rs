@@ -1,7 +1,11 @@
 //! Invariants of the source code that the compiler cannot check.
 
+mod import_cycles;
+mod old_words;
 mod raw_text;
+mod store_keys;
 
+use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -23,16 +27,33 @@ const IO_NAMES: [&str; 14] = [
     "OffsetDateTime::now",
 ];
 
+/// Folders of build output, other people's code and local data. Hidden folders are skipped too.
+const SKIPPED_FOLDERS: [&str; 6] = ["data", "mutants.out", "mutants.out.old", "node_modules", "target", "vendor"];
+
+/// Returns the root of the repository.
+fn repository() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("a parent folder")
+}
+
 /// Returns the relative paths of all Rust files under `root`.
 fn sources(root: &Path) -> Vec<PathBuf> {
+    files(root, &["rs"])
+}
+
+/// Returns the relative paths of all files under `root` that have one of the extensions.
+fn files(root: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut dirs = vec![root.to_owned()];
     while let Some(dir) = dirs.pop() {
         for entry in fs::read_dir(&dir).expect("a folder") {
             let path = entry.expect("an entry").path();
+            let name = path.file_name().and_then(OsStr::to_str).unwrap_or_default();
+            if name.starts_with('.') || SKIPPED_FOLDERS.contains(&name) {
+                continue;
+            }
             if path.is_dir() {
                 dirs.push(path);
-            } else if path.extension().is_some_and(|extension| extension == "rs") {
+            } else if path.extension().and_then(OsStr::to_str).is_some_and(|it| extensions.contains(&it)) {
                 found.push(path.strip_prefix(root).expect("below the root").to_owned());
             }
         }
@@ -40,6 +61,24 @@ fn sources(root: &Path) -> Vec<PathBuf> {
     assert!(!found.is_empty(), "no sources in {}", root.display());
     found.sort();
     found
+}
+
+/// Returns the path within the repository and the [`code`] of every crate's source files, except those for tests.
+fn product_code() -> Vec<(String, String)> {
+    let is_for_tests = |name: &str| ["samples", "testing", "testkit"].contains(&name) || name.ends_with("tests");
+    let mut found = Vec::new();
+    for file in sources(repository()) {
+        let path = file.to_string_lossy().into_owned();
+        if path.contains("/src/") && !path.split(['/', '.']).any(is_for_tests) {
+            found.push((path, code(&read(&repository().join(&file)))));
+        }
+    }
+    found
+}
+
+/// Returns whether a character can be part of an identifier.
+fn is_identifier_char(c: char) -> bool {
+    c.is_alphanumeric() || c == '_'
 }
 
 fn read(path: &Path) -> String {

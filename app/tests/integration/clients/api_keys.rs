@@ -142,3 +142,33 @@ async fn email_address_is_limited_to_50_api_keys() {
     app.clients.delete_for_operator(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
     app.clients.activate(network(1), ADA, &key).await.done();
 }
+
+#[tokio::test]
+async fn interrupted_activation_changes_nothing() {
+    for calls in 0.. {
+        let app = TestApp::open().await;
+        let key = app.emailed_api_key(ADA).await;
+        let before = app.store.records();
+        app.store.fail_after(calls);
+        let activated = app.clients.activate(network(1), ADA, &key).await;
+        app.store.set_down(false);
+        if activated.is_ok() {
+            assert_eq!(app.clients.list_owned(&ADA.parse().expect("an address")).await.done().len(), 1);
+            break;
+        }
+        assert_eq!(app.store.records(), before, "after {calls} calls");
+    }
+}
+
+#[tokio::test]
+async fn list_has_the_clients_of_every_page_oldest_first() {
+    let app = TestApp::open().await;
+    let mut keys = Vec::new();
+    for number in 0..501 {
+        let owner = format!("ops{number}@example.org").parse().expect("an address");
+        keys.push(app.clients.create_for_operator(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
+        app.advance(Duration::from_secs(1));
+    }
+    let listed: Vec<String> = app.clients.list().await.done().into_iter().map(|client| client.key).collect();
+    assert_eq!(listed, keys);
+}

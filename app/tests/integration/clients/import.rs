@@ -38,7 +38,9 @@ impl ExportedClient {
     }
 
     async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Result<ImportSummary> {
-        app.clients.import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run).await
+        app.clients
+            .import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run, &Actor::ANONYMOUS)
+            .await
     }
 
     /// Asserts that the exported API credentials and user factors work on `app`.
@@ -120,7 +122,7 @@ async fn client_import_requires_matching_api_secret() {
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
         let pair = postern_app::clients::ApiCredentials { key, secret };
-        app.clients.import(pair, client, exported.users.clone(), false).await
+        app.clients.import(pair, client, exported.users.clone(), false, &Actor::ANONYMOUS).await
     };
     let ApiClient { key, secret, .. } = &exported.service;
     assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
@@ -167,7 +169,7 @@ async fn invalid_entries_are_skipped_with_reason() {
         json!({ "totp": { "uuid": third_id, "secret": "JBSWY3DPEHPK3PXP", "digits": 7 } }),
     ];
     let users = users.map(|user| serde_json::from_value(user).expect("a user")).to_vec();
-    let imported = service.app.clients.import(service.pair(), None, users, false).await.done();
+    let imported = service.app.clients.import(service.pair(), None, users, false, &Actor::ANONYMOUS).await.done();
     assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, 1, 0));
     let reasons: Vec<_> = imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)).collect();
     let expected = [

@@ -61,7 +61,7 @@ async fn users_stay_reachable_after_interrupted_rotation() {
 #[tokio::test]
 async fn credential_of_unmigrated_user_cannot_be_registered_again() {
     let (old, new, _, (id, mut key)) = fixture().await;
-    interrupt_rotation(&old, &new, 6).await;
+    interrupt_rotation(&old, &new, 5).await;
     assert!(!is_authorized(&old).await);
     assert_eq!(new.register(SHOP, None, &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
     new.log_in(SHOP, &id, &mut key).await.done();
@@ -86,7 +86,7 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
             assert!(is_complete(&next_rotation));
             assert_users_work(&third, &phones, (id, &mut key)).await;
         } else {
-            // The rotation never started: the source keeps its users, and the target's stale marker is ignored.
+            // The rotation never started: the source keeps its users.
             assert!(is_complete(&next_rotation), "after {calls} calls");
             assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
             assert_users_work(&old, &phones, (id, &mut key)).await;
@@ -126,14 +126,17 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
 }
 
 #[tokio::test]
-async fn opposite_rotations_in_lockstep_have_one_winner_and_one_conflict() {
+async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
     let app = TestApp::in_lockstep().await;
     let one = app.service(ADA).await;
     let other = app.service(ADA).await;
     let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
     let (winner, loser) = if forward.is_ok() { (forward, reverse) } else { (reverse, forward) };
     assert!(is_complete(&winner));
-    assert!(matches!(loser, Err(UseCaseError::Refused(ClientRefusal::ConcurrentRotation))));
+    assert!(matches!(
+        loser,
+        Err(UseCaseError::Refused(ClientRefusal::RotationUnfinished | ClientRefusal::RotatedElsewhere))
+    ));
 }
 
 #[tokio::test]
@@ -248,7 +251,7 @@ async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
 
 #[tokio::test]
 async fn user_removed_during_a_rotation_stays_removed() {
-    for calls in 6.. {
+    for calls in 5.. {
         let (old, new, phones, (id, mut key)) = fixture().await;
         let finished = interrupt_rotation(&old, &new, calls).await;
         new.caller().await.remove_totp(&phones[0].id).await.done();

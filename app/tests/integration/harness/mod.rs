@@ -2,6 +2,7 @@
 
 mod answer;
 mod concurrency;
+mod healthy_process;
 mod interleaved;
 mod pages;
 mod phone;

@@ -3,12 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use async_trait::async_trait;
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, Request, header};
-use postern_app::admin::status_api::{Process, StoreStatus};
 use postern_app::api::Description;
 use postern_app::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
 use postern_app::ui::{Assets, SiteData};
@@ -17,6 +15,7 @@ use scraper::{Html, Selector};
 use tower::ServiceExt as _;
 use url::form_urlencoded::Serializer;
 
+use super::healthy_process::HealthyProcess;
 use super::{ORIGIN, TestApp, Visitor};
 
 const SESSION_COOKIE: &str = cookies::session_name(true);
@@ -74,7 +73,7 @@ impl Pages {
         let routes = sign_in::routes(portal.sign_in.clone(), portal.security_keys.clone(), &catalog)
             .merge(admin::routes(&portal.admin, Arc::new(HealthyProcess)))
             .provide(catalog);
-        let site = SiteData::new(&portal.users, Assets::default(), false);
+        let site = SiteData::new(Arc::clone(&portal.backend), portal.users.clone(), Assets::default(), false);
         let store = EncryptedSessionStore::new(portal.backend.clone());
         Self {
             router: Description::new(ORIGIN, u8::MAX).register(routes.into_router()).with_state(site),
@@ -110,7 +109,7 @@ impl Pages {
         if let Some(context) =
             current.context().filter(|context| context.session.handle == browser.context.session.handle)
         {
-            browser.context.elevation.record_generation(context.generation());
+            browser.context.rotation.request_for_generation(context.generation());
         }
         jar.0.remove(SESSION_COOKIE);
         let location = response.headers().get(header::LOCATION).cloned();
@@ -126,26 +125,5 @@ impl Pages {
         let mut headers = HeaderMap::new();
         current.commit(&mut headers).await.expect("a store");
         headers
-    }
-}
-
-struct HealthyProcess;
-
-#[async_trait]
-impl Process for HealthyProcess {
-    async fn store_status(&self) -> StoreStatus {
-        StoreStatus { is_shared: false, version: None, is_up: true }
-    }
-
-    fn is_mail_up(&self) -> bool {
-        true
-    }
-
-    fn log_filter(&self) -> String {
-        "info".to_owned()
-    }
-
-    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
-        Ok(filter.to_owned())
     }
 }

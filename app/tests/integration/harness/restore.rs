@@ -23,7 +23,7 @@ pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
 }
 
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is
-/// `[1; 32]`. `Services::complete_restore` then repairs the indexes and queues the emails.
+/// `[1; 32]`. `Maintenance::complete_restore` then rebuilds the derived records and queues the emails.
 pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreError> {
     let masters = [Secret::new([1; 32])];
     let methods = factors::built_in(1).methods();

@@ -257,7 +257,7 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
 
     app.portal.admin.invite(Invitee::new(address(EVE), Language::English)).await.expect("done");
     app.advance(Duration::from_hours(7 * 24));
-    assert_eq!(app.diagnose(EVE).await, [Reason::SignUpClosed]);
+    assert_eq!(app.diagnose(EVE).await, [Reason::InvitationExpired]);
 }
 
 #[tokio::test]

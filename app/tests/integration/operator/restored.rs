@@ -45,12 +45,12 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
 }
 
 fn user_key(person: &BrowserSession<'_>) -> Key {
-    Key::new(person.context.session.user, "holder")
+    postern_app::users::tables::user(person.context.session.user).untyped()
 }
 
 async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
     let record = app.store.load(key, app.now()).await.expect("a store").expect("a record");
-    let user: User = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a holder");
+    let user: User = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a user");
     user.factors.iter().map(|factor| factor.state.expose().clone()).collect()
 }
 
@@ -77,8 +77,12 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let access = Access::Restricted(Requirement::level(1));
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
-    let gate =
-        Gate::new(portal.users.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
+    let gate = Gate::new(
+        portal.backend.clone(),
+        portal.users.clone(),
+        portal.repository.clone(),
+        GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() },
+    );
     let state = app.portal.users.load_session_state(context).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
@@ -208,9 +212,12 @@ async fn used_invitation_and_expired_account_are_not_restored() {
     let backup = backup(&app).await;
     ada.enrol_totp().await;
     app.account(BOB).await;
-    restore(&app, &backup, app.store.clone()).await;
-    assert!(app.store.keys(app.now()).iter().all(|key| key.name() != "invitation"));
-    app.advance(month * 2);
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert!(restored.portal.admin.invitations(None).await.expect("a page").items.is_empty());
+    for _ in 0..2 {
+        app.portal.upkeep.delete_unused_accounts().await.expect("a store");
+        app.advance(month);
+    }
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, []);
 }
@@ -358,14 +365,13 @@ async fn backup_of_wiped_store_fails_until_restore() {
 }
 
 #[tokio::test]
-async fn backup_contains_accounts_that_expire_within_a_day_but_no_visitors() {
-    let app =
-        TestApp::with(Settings { unused_account_ttl: Some(Duration::from_hours(24)), ..Settings::default() }).await;
+async fn backup_contains_accounts_but_no_visitors() {
+    let app = TestApp::with(Settings::default()).await;
     app.account(ADA).await;
     app.person().await.enrol_totp().await;
     let backup = backup(&app).await;
     let count = |name: &str| backup.values.iter().filter(|value| value.key.name() == name).count();
-    assert_eq!((count("holder"), count("account-of-address")), (1, 1));
+    assert_eq!((count("user"), count("account-of-address")), (1, 1));
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(accounts(&restored).await, accounts(&app).await);
 }

@@ -57,7 +57,7 @@ impl TestApp {
             Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
                 .await;
         let portal = Arc::new(portal.expect("startup"));
-        Self { quorum: Quorum::new(portal.backend.clone(), portal.users.audit.clone()), clock, store, portal, work }
+        Self { quorum: Quorum::new(portal.backend.clone(), portal.audit.clone()), clock, store, portal, work }
     }
 
     fn now(&self) -> Timestamp {
@@ -396,4 +396,17 @@ async fn splits_sessions_and_share_submissions_are_rate_limited_per_network() {
     or_refusal(app.quorum.submit_share(&session.id, network(2), SubmittedShare::Plain(&shares[1])).await)
         .expect("from elsewhere");
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
+}
+
+#[tokio::test]
+async fn group_that_begins_too_many_sessions_is_refused_and_other_groups_are_not() {
+    let app = TestApp::open().await;
+    let shares = app.deal_shares(2, 2).await;
+    for host in 10..130 {
+        app.begin_from(host, &shares[0]).await;
+    }
+    assert!(matches!(app.try_begin(&shares[1], HOUR, (None, None)).await, Err(QuorumRefusal::TooManyRequests { .. })));
+    app.begin(&app.deal_shares(2, 2).await[0]).await;
+    app.advance(HOUR);
+    app.begin(&shares[1]).await;
 }

@@ -5,9 +5,11 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use data_encoding::BASE64;
+use postern_app::audit::{Action, Actor};
+use postern_app::users::tables;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::KIND;
-use postern_core::port::{Expect, Key, Store, Write};
+use postern_core::port::{Expect, Store, Write};
 use postern_core::seal::Sealer;
 use postern_core::testing::SeededEntropy;
 use tracing::level_filters::LevelFilter;
@@ -145,13 +147,13 @@ async fn rate_limited_email_is_logged() {
 async fn unreadable_record_error_omits_its_content() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let key = Key::new(ada.context.session.user, "holder");
+    let key = tables::user(ada.context.session.user).untyped();
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
     let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&key, &record, &SeededEntropy::new(7));
     app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store");
     let reported = app.portal.users.load_session_state(&ada.context).await.internal_error().to_string();
     assert!(
-        reported.contains("holder") && !reported.contains("older form") && !reported.contains("yron"),
+        reported.contains("at user") && !reported.contains("older form") && !reported.contains("yron"),
         "{reported}"
     );
 }
@@ -173,5 +175,30 @@ async fn debug_output_redacts_secrets_and_addresses() {
     let sensitive = [ADA, "yron", &code, enrolment.provisioning.key.expose(), &demo_code, "otpauth:"];
     for sensitive in sensitive {
         assert!(!printed.contains(sensitive), "{sensitive} in {printed}");
+    }
+}
+
+#[tokio::test]
+async fn audit_event_is_logged_wherever_the_process_that_chains_it_dies() {
+    for calls in 0.. {
+        let (log, _guard) = Log::capture();
+        let app = TestApp::open().await;
+        let event = app.portal.audit.event(Action::AccountDisabled, Actor::SYSTEM, None);
+        let id = event.id.clone();
+        app.portal.audit.record(event).await.expect("a store");
+        app.store.fail_after(calls);
+        let has_survived = app.portal.audit.chain_pending().await.is_ok();
+        app.store.set_down(false);
+
+        app.advance(Duration::from_mins(1));
+        let successor = app.second_instance().await;
+        successor.portal.audit.chain_pending().await.expect("a store");
+        successor.portal.audit.log_abandoned().await.expect("a store");
+        let lines = log.text().matches(&id).count();
+        assert!(lines >= 1, "after {calls} calls");
+        if has_survived {
+            assert_eq!(lines, 1);
+            break;
+        }
     }
 }

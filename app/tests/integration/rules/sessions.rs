@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::net::IpAddr;
 use std::time::Duration;
 
+use postern_app::users::tables;
 use postern_core::factor::totp::Setting;
 use postern_core::model::Refusal;
 use postern_core::port::{Key, Store};
@@ -32,17 +33,17 @@ async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
     let store = &visitor.app.store;
     let now = visitor.app.now();
     let mut found = Vec::new();
-    for key in [Key::new(user, "holder"), Key::new(handle, "mail-code/prove")] {
+    for key in [tables::user(user).untyped(), Key::new(handle, "mail-code/prove")] {
         if store.load(&key, now).await.expect("a store").is_some() {
             found.push(key.to_string());
         }
     }
-    for log in [Key::new(user, "activity"), Key::new(handle, "outbox")] {
+    for log in [Key::new(tables::slot(user), "activity"), Key::new(handle, "outbox")] {
         if !store.recent(&log, 100, now).await.expect("a store").is_empty() {
             found.push(log.to_string());
         }
     }
-    for count in [Key::new(user, "tries/totp"), Key::new(handle, "tries/mail-code/prove")] {
+    for count in [Key::new(tables::slot(user), "tries/totp"), Key::new(handle, "tries/mail-code/prove")] {
         if store.throttle_state(&count, now).await.expect("a store").failures > 0 {
             found.push(count.to_string());
         }

@@ -62,7 +62,7 @@ async fn creation_options_allow_any_authenticator_and_hold_no_personal_data() {
     assert!(bytes(&first["challenge"]).expect("bytes").len() >= 16);
 
     let second = visitor.start_registration().await["publicKey"].take();
-    assert_eq!(first["user"]["id"], second["user"]["id"], "one for all keys of a holder");
+    assert_eq!(first["user"]["id"], second["user"]["id"], "one for all keys of a user");
     assert_ne!(first["challenge"], second["challenge"]);
     let other = app.visitor().await.start_registration().await["publicKey"].take();
     assert_ne!(first["user"]["id"], other["user"]["id"]);
@@ -301,7 +301,7 @@ async fn largest_visitor_record_is_under_32_kib() {
         let name = "\u{1f511}".repeat(40);
         done(visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await);
     }
-    let record_key = postern_core::port::Key::new(visitor.context.session.user, "holder");
+    let record_key = postern_app::users::tables::user(visitor.context.session.user);
     let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();

@@ -120,7 +120,7 @@ impl Visitor {
 
     /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
-        let log = postern_core::port::Key::new(self.context.session.user, "activity");
+        let log = postern_core::port::Key::new(postern_app::users::tables::slot(self.context.session.user), "activity");
         self.app.store.recent(&log, 100, self.portal().backend.now()).await.expect("a store").len()
     }
 

@@ -3,6 +3,7 @@
 use std::net::SocketAddr;
 
 use data_encoding::BASE64;
+use postern_app::admin::AuditQuery;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -144,6 +145,10 @@ on_each_store! {
             operator.call(Method::PUT, "/logging", &body).await.problem(400, "malformed");
         }
         assert_eq!(operator.get("/logging").await.expect(200)["level"], "postern=debug,warn");
+        let query = AuditQuery { action: Some("log_level".into()), ..AuditQuery::default() };
+        let events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
+        let changes: Vec<_> = events.iter().map(|event| (event.actor.as_deref(), event.detail.as_deref())).collect();
+        assert_eq!(changes, [(Some(USER), Some("postern=debug,warn"))]);
     }
 }
 

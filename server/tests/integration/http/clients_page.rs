@@ -5,7 +5,7 @@ use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, codes_sent_to, pass_totp_step, signed_in, wait_for_code};
+use crate::http::accounts::{ADA, GRACE, Owner, codes_sent_to, emailed_link, pass_totp_step, signed_in, wait_for_code};
 use crate::http::accounts_pages::assert_page;
 use crate::http::headers::assert_headers;
 use crate::http::helpers::visitor;
@@ -17,6 +17,7 @@ pub mod forms {
     pub const REQUEST_KEY: &str = "/forms/clients/ask";
     pub const ACTIVATE: &str = "/forms/clients/activate";
     pub const SAVED: &str = "/forms/clients/saved";
+    pub const KEEP: &str = "/forms/clients/keep";
     pub const ROTATE: &str = "/forms/clients/rotate";
     pub const DISABLE: &str = "/forms/clients/disable";
     pub const DISABLE_SEND: &str = "/forms/clients/disable/send";
@@ -277,6 +278,33 @@ on_each_store! {
         let page = owner.browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!(page.texts(".badge"), ["disabled"]);
         call(&app, &key, &secret).await.problem(401, "no-client");
+    }
+
+    async fn owner_keeps_a_reported_api_key_after_step_up(backend: Backend) {
+        use crate::http::accounts::forms::{EXPORT, STEP_UP};
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        owner.browser.post_form(EXPORT, &[]).await;
+        let link = emailed_link(&app, ADA, "The data of your account was exported").await;
+        let (key, secret) = activate_new_key(&app, &mut owner.browser, ADA).await;
+        let mut reporter = app.browser();
+        let page = reporter.open(&link).await;
+        reporter.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+        call(&app, &key, &secret).await.problem(401, "no-client");
+
+        app.advance(60);
+        let mut browser = owner.sign_in_again(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let page = browser.open("/clients").await;
+        assert_eq!(page.texts(".badge"), ["suspended"]);
+        assert!(page.text().contains("Keep it only if you activated it yourself."), "{}", page.text());
+        let page = browser.submit(&page, forms::KEEP, &[]).await;
+        page.page(200, "Confirm it’s you");
+        call(&app, &key, &secret).await.problem(401, "no-client");
+        let code = owner.next_code(&app);
+        let page = browser.submit(&page, STEP_UP, &[("code", &code)]).await;
+        browser.submit(&page, forms::KEEP, &[]).await.page(200, "API keys");
+        call(&app, &key, &secret).await.expect(200);
     }
 
     async fn api_keys_are_listed_per_verified_email_address(backend: Backend) {

@@ -286,7 +286,7 @@ async fn slow_store_panic_returns_500_with_logged_error_reference() {
 #[tokio::test]
 async fn slow_corrupt_record_returns_503_and_logs_record_type() {
     fail_every_store_call(FailureMode::Corrupt, assert_unavailable).await;
-    assert!(ErrorLog::contains("a record at holder cannot be read"));
+    assert!(ErrorLog::contains("a record at user cannot be read"));
 }
 
 #[tokio::test]

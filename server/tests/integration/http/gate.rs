@@ -174,6 +174,29 @@ async fn access_by_domain_asks_a_passkey_user_for_an_email_code_after_90_days() 
     assert_allowed(&navigate(&app, &browser, address).await, ADA, "3");
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn address_set_by_an_operator_needs_an_email_code_for_applications_and_api_keys() {
+    let (app, _rules) = open(Backend::redis(), &[]).await;
+    let address = "https://wiki.example.org/";
+    let mut key = Authenticator::new(1);
+    add_key(&mut signed_in(&app, ADA).await, &mut key).await;
+    let services = postern::app::open_for_command(&app.config()).await.expect("a portal");
+    services.admin.set_address(&ADA, &GRACE.parse().expect("an address")).await.expect("the address is set");
+    let mut browser = app.browser();
+    let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);
+    let assertion = key.get(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, "/passkeys/authentication", assertion).await.expect(200);
+
+    assert!(browser.open("/clients").await.has_form(forms::STEP_UP_SEND));
+    let page = browser.open(&portal_path(&navigate(&app, &browser, address).await)).await;
+    let codes = codes_sent_to(&app, GRACE).len();
+    let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
+    let code = wait_for_code(&app, GRACE, codes).await;
+    assert_returns_to(&browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await, address);
+    assert_allowed(&navigate(&app, &browser, address).await, GRACE, "3");
+    browser.open("/clients").await.page(200, "API keys");
+}
+
 on_each_store! {
     async fn browser_returns_to_original_url_after_sign_in(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;

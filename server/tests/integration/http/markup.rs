@@ -64,13 +64,14 @@ const ADMIN_FORMS: [(&str, &[&str]); 12] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 16] = [
+const BUTTON_ONLY_FORMS: [&str; 17] = [
     "/forms/admin/audit/verify",
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
     "/forms/account/remove-app-password",
     "/forms/account/distrust",
+    "/forms/clients/keep",
     "/forms/clients/options",
     "/forms/clients/saved",
     "/forms/session/start-over",

@@ -45,6 +45,8 @@ mod gate_headers;
 mod gate_return;
 mod guard;
 mod headers;
+#[path = "../../../../app/tests/integration/harness/healthy_process.rs"]
+mod healthy_process;
 mod helpers;
 mod http2;
 mod input;

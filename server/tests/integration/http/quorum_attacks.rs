@@ -1,4 +1,4 @@
-//! Flooding and brute-force attacks on a quorum session do not lock out legitimate share holders.
+//! Flooding and brute-force attacks on a quorum session do not lock out legitimate custodians.
 
 use reqwest::Method;
 use serde_json::json;

@@ -212,6 +212,7 @@ async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/clients/rotate", "missing", &[]),
                 ("/forms/clients/rotate", "wrong", &pairs),
                 ("/forms/clients/options", "no address", &[("client", "x"), ("status", "401")]),
+                ("/forms/clients/keep", "no address", &[("client", "x")]),
                 ("/forms/clients/disable", "gone", &[("client", "x")]),
                 ("/forms/clients/disable/send", "no address", &[("client", "x")]),
                 ("/forms/clients/disable/check", "no code", &[("code", "123456")]),

@@ -12,7 +12,6 @@ use postern::mail::MailHealth;
 use postern::platform::SystemEntropy;
 use postern::router::{self, RouterConfig};
 use postern_app::Services;
-use postern_app::admin::status_api::{Process, StoreStatus};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::quorum::Streams;
@@ -26,32 +25,13 @@ use testkit::browser::Browser;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
+use super::healthy_process::HealthyProcess;
+
 pub struct TestPortal {
     pub router: Router,
     pub clock: Arc<ManualClock>,
     store: Arc<dyn Store>,
     pub portal: Arc<Services>,
-}
-
-struct HealthyProcess;
-
-#[async_trait::async_trait]
-impl Process for HealthyProcess {
-    async fn store_status(&self) -> StoreStatus {
-        StoreStatus { is_shared: false, version: None, is_up: true }
-    }
-
-    fn is_mail_up(&self) -> bool {
-        true
-    }
-
-    fn log_filter(&self) -> String {
-        "info".to_owned()
-    }
-
-    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
-        Ok(filter.to_owned())
-    }
 }
 
 impl TestPortal {

@@ -13,9 +13,12 @@ fn exercise_commands(postern: &Postern, key: &str, secret: &str) {
     assert!(table.starts_with("KEY ") && table.contains(key) && table.contains(ADA), "{table}");
     assert!(!table.contains(secret) && !list.to_string().contains(secret));
 
+    assert_eq!(postern.clients_json(&["resume", key]), json!({ "done": true }), "resuming is idempotent");
     assert_eq!(postern.clients(&["disable", &key.to_uppercase()]).expect("the command succeeds"), "Done.\n");
     assert_eq!(postern.clients_json(&["list"])[0]["state"], "disabled");
     assert_eq!(postern.clients_json(&["disable", key]), json!({ "done": true }), "disabling is idempotent");
+    let error = postern.clients(&["resume", key]).expect_err("disabling is permanent");
+    assert!(error.contains("cannot be resumed"), "{error}");
 
     let error = postern.clients(&["delete", key]).expect_err("confirmation needs a terminal");
     assert!(error.contains("--yes"), "{error}");

@@ -1,6 +1,7 @@
 //! Operator commands of the real binary, on both stores, with and without a running portal.
 
 mod apps;
+mod audit;
 mod backup;
 mod check;
 mod clients;
@@ -79,7 +80,8 @@ fn exercise_commands(postern: &Postern) {
 
     postern.accounts(&["delete", ADA]).expect_err("confirmation needs a terminal");
     postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
-    assert_eq!(postern.json(&["list"]), json!([]));
+    assert_eq!(postern.json(&["list", "--status", "active"]), json!([]));
+    assert_eq!(postern.json(&["list"])[0]["state"], "invited");
     let error = postern.accounts(&["show", ADA]).expect_err("already deleted");
     assert!(error.contains("There is no such account."), "{error}");
     let error = postern.accounts(&["show", ADA, "--json"]).expect_err("already deleted");

@@ -51,7 +51,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let keys = file("keys.csv", "TK0001,3132333435363738393031323334353637383930");
     expect(&format!("tokens import {keys}"), 0, "Imported: 1.");
     expect("tokens assign TK0001 ada", 0, "Done.");
-    expect("tokens list", 0, "TK0001  hotp  ada     no");
+    expect("tokens list", 0, "TK0001  hotp  ada      no");
 
     expect("accounts disable ada", 0, "Done.");
     expect("accounts list --status disabled", 0, ADA);
@@ -69,10 +69,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
 
 #[tokio::test]
 async fn commands_work_through_the_socket_of_a_running_portal() {
-    exercise(Postern::embedded().await, true).await;
+    Box::pin(exercise(Postern::embedded().await, true)).await;
 }
 
 #[tokio::test]
 async fn commands_work_directly_on_redis() {
-    exercise(Postern::redis(), false).await;
+    Box::pin(exercise(Postern::redis(), false)).await;
 }

@@ -89,7 +89,7 @@ impl TestApp {
 
 /// Returns the server's store write count.
 async fn write_count(metrics: SocketAddr) -> u64 {
-    Scrape::fetch(metrics).await.sum("postern_store_duration_seconds_count", &[("operation", "write")])
+    Scrape::fetch(metrics).await.sum("postern_store_duration_seconds_count", &[("operation", "commit")])
 }
 
 async fn client_records(store: &dyn Store, client: &str) -> ClientRecords {

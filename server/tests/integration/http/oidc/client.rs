@@ -364,7 +364,7 @@ impl LogoutReceiver {
     /// Waits for the next logout token, and asserts that it is valid and ends the session of `tokens` (OpenID Connect
     /// Back-Channel Logout §2.6). Returns the token.
     pub async fn expect_logout(&self, app: &TestApp, client: &Client, tokens: &Tokens) -> String {
-        app.services().users.indexer.catch_up().await.expect("a store");
+        app.services().upkeep.catch_up().await.expect("a store");
         let mut ended_sessions = self.ended_sessions.lock().await;
         // A logout is delivered again if the test advanced the clock before the worker had removed its job.
         let (token, header, claims) = loop {

@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use futures::future::join_all;
+use postern_app::admin::AuditQuery;
+use postern_app::audit::Action;
 use postern_app::oidc::ApplicationFields;
 use postern_core::testing::Authenticator;
 use reqwest::StatusCode;
@@ -123,7 +125,7 @@ async fn refresh_survives_session_timeout_and_later_sign_in_for_30_days() {
     let account = pass_email_step(&app, &mut browser, ADA).await;
     assert!(account.text().contains("This session has timed out."), "{}", account.text());
     app.services().admin.set_display_name(&ADA, "Ada").await.expect("an account");
-    app.services().users.indexer.catch_up().await.expect("a store");
+    app.services().upkeep.catch_up().await.expect("a store");
     app.advance(29 * DAY - 1);
     let last = client.renew(&tokens).await;
     assert_eq!(last.claims["auth_time"], first.claims["auth_time"]);
@@ -158,6 +160,28 @@ async fn late_reuse_of_a_refresh_token_revokes_only_its_grant() {
     assert_error(&client.refresh(&first.refresh).await, 400, "invalid_grant");
     client.assert_revoked(&second).await;
     client.renew(&other).await;
+}
+
+#[tokio::test]
+async fn reuse_of_a_refresh_token_is_audited_once_with_its_account_and_application() {
+    let (app, client, mut browser) = portal().await;
+    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    client.renew(&first).await;
+    let reuses = async || {
+        let query = AuditQuery { application: Some("Wiki".into()), ..AuditQuery::default() };
+        let mut events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
+        events.retain(|event| event.action == Action::RefreshTokenReused.name());
+        events
+    };
+    client.renew(&first).await;
+    assert!(reuses().await.is_empty(), "a prompt repetition is no reuse");
+
+    app.advance(30);
+    for _ in 0..2 {
+        assert_error(&client.refresh(&first.refresh).await, 400, "invalid_grant");
+    }
+    let subjects: Vec<_> = reuses().await.into_iter().map(|event| event.subject).collect();
+    assert_eq!(subjects, [Some("ada.byron".to_owned())]);
 }
 
 #[tokio::test]
@@ -293,7 +317,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
     let receiver = LogoutReceiver::start().await;
     let mut client = Client::register(&app, receiver.settings("Notes")).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.services().users.indexer.catch_up().await.expect("a store");
+    app.services().upkeep.catch_up().await.expect("a store");
     for stricter in [
         ApplicationFields { level: "2".into(), ..receiver.settings("Notes") },
         ApplicationFields { who: vec![GRACE.into()], ..receiver.settings("Notes") },
@@ -308,7 +332,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
 
 /// Waits until the page of the application "Notes" shows a logout that failed with this status.
 async fn wait_for_refusal(app: &TestApp, status: &str) {
-    app.services().users.indexer.catch_up().await.expect("a store");
+    app.services().upkeep.catch_up().await.expect("a store");
     until("the failure is shown to operators", async || {
         let (_, refusals) = app.services().admin.application("Notes").await.expect("an application");
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))

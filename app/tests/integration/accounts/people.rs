@@ -1,0 +1,99 @@
+//! The list of people: complete, searchable, sorted and counted.
+
+use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal};
+use postern_app::users::Invitee;
+use postern_core::model::Language;
+
+use super::setup::{BOB, HOUR, MINUTE, email_account};
+use crate::harness::{ADA, ResultExt, TestApp};
+
+async fn invite(app: &TestApp, address: &str, name: &str) {
+    let invitee = Invitee::new(address.parse().expect("an address"), Language::English);
+    app.portal.admin.invite(Invitee { display_name: Some(name.to_owned()), ..invitee }).await.done();
+}
+
+fn search(text: &str) -> AccountQuery {
+    AccountQuery { search: Some(text.to_owned()), ..AccountQuery::default() }
+}
+
+async fn first_page(app: &TestApp, query: &AccountQuery) -> AccountPage {
+    app.portal.admin.accounts(query, None).await.done()
+}
+
+fn addresses(page: &AccountPage) -> Vec<&str> {
+    page.items.iter().map(|account| account.address.address.as_str()).collect()
+}
+
+#[tokio::test]
+async fn search_finds_and_counts_every_match_on_every_instance() {
+    let app = TestApp::open().await;
+    let other = app.second_instance().await;
+    assert_eq!(first_page(&other, &search("ann")).await.total, 0);
+    for number in 0..26 {
+        invite(&app, &format!("p{number}@example.org"), "Joanna Smith").await;
+        invite(&app, &format!("mann{number}@example.org"), "Thomas").await;
+    }
+    invite(&app, BOB, "Bob Smith").await;
+    let page = first_page(&other, &search("ANN")).await;
+    assert_eq!((page.total, page.items.len()), (52, 50));
+    let rest = other.portal.admin.accounts(&search("ANN"), page.next).await.done();
+    assert_eq!((rest.total, rest.items.len(), rest.next), (52, 2, None));
+    assert_eq!(addresses(&first_page(&other, &search("mith ob")).await), [BOB]);
+
+    app.portal.admin.delete_account(&BOB).await.done();
+    assert_eq!(first_page(&other, &search("smith")).await.total, 26);
+}
+
+#[tokio::test]
+async fn list_is_sorted_as_asked() {
+    let app = TestApp::open().await;
+    invite(&app, BOB, "Zed").await;
+    app.advance(MINUTE);
+    email_account(&app).await;
+    app.advance(HOUR * 24);
+    invite(&app, "zoe@example.org", "Abigail").await;
+    for (sort, expected) in [
+        ("", ["zoe@example.org", ADA, BOB]),
+        ("name", ["zoe@example.org", ADA, BOB]),
+        ("address", [ADA, BOB, "zoe@example.org"]),
+        ("last-sign-in", [ADA, "zoe@example.org", BOB]),
+    ] {
+        let query = AccountQuery { sort: Some(sort.to_owned()), ..AccountQuery::default() };
+        assert_eq!(addresses(&first_page(&app, &query).await), expected, "{sort}");
+    }
+}
+
+#[tokio::test]
+async fn deleting_the_accounts_of_one_page_does_not_make_the_next_skip_any() {
+    let app = TestApp::open().await;
+    for number in 0..60 {
+        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
+    }
+    let page = first_page(&app, &AccountQuery::default()).await;
+    for account in &page.items {
+        app.portal.admin.delete_account(&account.id).await.done();
+    }
+    assert_eq!(app.portal.admin.accounts(&AccountQuery::default(), page.next).await.done().items.len(), 10);
+}
+
+#[tokio::test]
+async fn page_of_an_unchanged_list_takes_two_store_calls() {
+    let app = TestApp::open().await;
+    for number in 0..60 {
+        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
+    }
+    first_page(&app, &search("p")).await;
+    let before = app.store.calls();
+    first_page(&app, &search("some")).await;
+    assert_eq!(app.store.calls() - before, 2, "the markers and the accounts");
+}
+
+#[tokio::test]
+async fn unknown_order_and_forged_cursor_are_refused_by_name() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let query = AccountQuery { sort: Some("age".to_owned()), ..AccountQuery::default() };
+    assert_eq!(admin.accounts(&query, None).await.refusal(), AdminRefusal::Invalid("sort".to_owned()));
+    let forged = admin.accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
+    assert_eq!(forged.refusal(), AdminRefusal::Invalid("cursor".to_owned()));
+}

@@ -1,0 +1,138 @@
+//! Sibling modules do not import each other, directly or through other siblings.
+//!
+//! An import counts at the level where the two paths part: if `vault/page/mod.rs` imports `crate::ui::form`, then `vault`
+//! imports `ui`. Only the `use` declarations at the top level of a file are read.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::product_code;
+
+/// The siblings that each module imports. Modules are named by their path, such as `app/src/vault/page`.
+type Imports = BTreeMap<String, BTreeSet<String>>;
+
+/// Returns what follows `use` in each declaration that is not indented.
+fn use_trees(code: &str) -> Vec<&str> {
+    let mut trees = Vec::new();
+    for visibility in ["", "pub ", "pub(crate) ", "pub(super) "] {
+        let start = format!("{visibility}use ");
+        for (offset, _) in code.match_indices(start.as_str()) {
+            if offset == 0 || code[..offset].ends_with('\n') {
+                trees.extend(code[offset + start.len()..].split(';').next());
+            }
+        }
+    }
+    trees
+}
+
+/// Expands a tree such as `a::{b, c::{d as e}}` to `a::b` and `a::c::d`.
+fn expand(tree: &str) -> Vec<String> {
+    const DELIMITERS: [char; 3] = ['{', '}', ','];
+    let mut paths = Vec::new();
+    let mut prefixes = vec![String::new()];
+    for piece in tree.split_inclusive(DELIMITERS) {
+        let name = piece.trim_end_matches(DELIMITERS).split_whitespace().next().unwrap_or_default();
+        let path = format!("{}{name}", prefixes.last().expect("balanced braces"));
+        if piece.ends_with('{') {
+            prefixes.push(path);
+        } else if !name.is_empty() {
+            paths.push(path);
+        }
+        if piece.ends_with('}') {
+            prefixes.pop();
+        }
+    }
+    paths
+}
+
+/// Returns the segments of `path` from the crate's root, or `None` unless it begins with `crate` or `super`.
+fn resolve<'a>(module: &[&'a str], path: &'a str) -> Option<Vec<&'a str>> {
+    let segments: Vec<&str> = path.split("::").collect();
+    if segments[0] == "crate" {
+        return Some(segments[1..].to_vec());
+    }
+    let levels = segments.iter().take_while(|segment| **segment == "super").count();
+    (levels > 0).then(|| [&module[..module.len() - levels], &segments[levels..]].concat())
+}
+
+fn read_imports(files: &[(String, String)]) -> Imports {
+    let mut imports = Imports::new();
+    for (file, code) in files {
+        let (package, module) = file.split_once("/src/").expect("a source file");
+        let module: Vec<&str> = module.trim_end_matches(".rs").trim_end_matches("/mod").split('/').collect();
+        for path in use_trees(code).into_iter().flat_map(expand) {
+            let Some(target) = resolve(&module, &path) else { continue };
+            let Some(depth) = module.iter().zip(&target).position(|(own, other)| own != other) else { continue };
+            let name = |segments: &[&str]| format!("{package}/src/{}", segments[..=depth].join("/"));
+            imports.entry(name(&module)).or_default().insert(name(&target));
+        }
+    }
+    imports
+}
+
+/// Returns the modules that `start` imports, directly or not.
+fn reachable<'a>(imports: &'a Imports, start: &'a str) -> BTreeSet<&'a str> {
+    let mut seen = BTreeSet::new();
+    let mut pending = vec![start];
+    while let Some(module) = pending.pop() {
+        for imported in imports.get(module).into_iter().flatten() {
+            if seen.insert(imported.as_str()) {
+                pending.push(imported.as_str());
+            }
+        }
+    }
+    seen
+}
+
+/// Returns each group of modules that import each other, as one line.
+fn cycles(files: &[(String, String)]) -> Vec<String> {
+    let imports = read_imports(files);
+    let mut groups = BTreeSet::new();
+    for module in imports.keys() {
+        let mut group = reachable(&imports, module);
+        group.retain(|other| reachable(&imports, other).contains(module.as_str()));
+        if !group.is_empty() {
+            groups.insert(Vec::from_iter(group).join(", "));
+        }
+    }
+    groups.into_iter().collect()
+}
+
+#[test]
+fn modules_do_not_import_each_other() {
+    let files = product_code();
+    let imports = read_imports(&files);
+    for package in ["app/src/", "app/core/src/", "server/src/"] {
+        assert!(imports.keys().any(|module| module.starts_with(package)), "no imports were seen in {package}");
+    }
+    let cycles = cycles(&files);
+    assert!(cycles.is_empty(), "these modules import each other:\n{}", cycles.join("\n"));
+}
+
+fn cycles_in(files: &[(&str, &str)]) -> Vec<String> {
+    let files: Vec<_> = files.iter().map(|(file, code)| (format!("x/src/{file}"), (*code).to_owned())).collect();
+    cycles(&files)
+}
+
+#[test]
+fn scanner_finds_cycles_between_files_and_between_folders() {
+    let files = [
+        ("f/a.rs", "use super::b::B;"),
+        ("f/b.rs", "use std::fmt;\npub(crate) use super::{\n    c::{C, D},\n    e as other,\n};"),
+        ("f/c.rs", "use crate::f::{a, e};"),
+        ("f/d.rs", "use super::a;"),
+    ];
+    assert_eq!(cycles_in(&files), ["x/src/f/a, x/src/f/b, x/src/f/c"]);
+    let folders = [("f/mod.rs", "use super::g::G;"), ("g/deep/a.rs", "use super::super::super::f::F;")];
+    assert_eq!(cycles_in(&folders), ["x/src/f, x/src/g"]);
+}
+
+#[test]
+fn scanner_accepts_imports_in_one_direction() {
+    let files = [
+        ("f/mod.rs", "pub use a::A;\nuse crate::f::b::B;"),
+        ("f/a.rs", "use super::b::B;\nuse crate::g::G;"),
+        ("f/b.rs", "use crate::g;\nuse other::f::a;"),
+        ("g.rs", "use std::f;"),
+    ];
+    assert!(cycles_in(&files).is_empty());
+}
