@@ -4,8 +4,8 @@
 //! Server, Redis and load generator share the machine, so throughput depends on all three. CPU time is per process.
 
 mod benchmarks;
-mod directory;
 mod floor;
+mod lists;
 mod load;
 mod oidc;
 mod portal;
@@ -31,7 +31,7 @@ fn main() {
     match &args[..] {
         [role, address, redis] if role == floor::ROLE => tokio.block_on(floor::serve(address, redis)),
         [mode, sizes @ ..] if mode == scale::MODE => tokio.block_on(scale::measure(sizes)),
-        [mode] if mode == directory::MODE => tokio.block_on(directory::measure()),
+        [mode] if mode == lists::MODE => tokio.block_on(lists::measure()),
         names => tokio.block_on(measure(|title| names.is_empty() || names.iter().any(|name| title.contains(name)))),
     }
 }

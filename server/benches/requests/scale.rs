@@ -6,7 +6,9 @@ use std::time::{Duration, Instant};
 
 use data_encoding::BASE64;
 use postern::platform::{SystemClock, SystemEntropy};
-use postern_core::model::{Secret, UserId};
+use postern_app::users::tables;
+use postern_core::engine::records;
+use postern_core::model::{Secret, User, UserId, UserName};
 use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revision, Scope, Store, StoredValue};
 use postern_core::seal::Sealer;
 use testkit::operator::{ADA, MASTER, Postern};
@@ -36,7 +38,7 @@ pub async fn measure(sizes: &[String]) {
         let mut accounts = 1;
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
             copy_account(&*postern.process.store().await, &template, size - accounts).await;
-            postern.services().await.0.users.directory.rebuild().await.expect("a store");
+            postern.services().await.0.maintenance.rebuild().await.expect("a store");
             accounts = size;
             measure_row(&postern, accounts).await;
         }
@@ -167,19 +169,16 @@ pub fn dataset_bytes(redis: &RedisServer) -> u64 {
 /// Returns the stored values that belong to the store's only account.
 pub async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let now = SystemClock.now();
-    let slots = store.slots("holder", now).await.expect("the store responds");
+    let slots = store.slots(tables::USER, now).await.expect("the store responds");
     let mut scan = store.scan(Scope::Everything, now).await.expect("a scan");
     let mut found = Vec::new();
     while let Some(values) = scan.next().await.expect("values") {
-        found.extend(values.into_iter().filter(|value| {
-            value.key.slot() == slots[0] && !value.key.name().starts_with("audit")
-                || value.key.name() == "account-of-address"
-        }));
+        found.extend(values.into_iter().filter(|value| value.key.slot() == slots[0]));
     }
     found
 }
 
-/// Writes `count` copies of an account with unique ids and email addresses. The copies do not support sign-in.
+/// Writes `count` copies of an account with unique ids, user names and email addresses. A rebuild then indexes them.
 pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
     let now = SystemClock.now();
     let entropy = Arc::new(SystemEntropy) as Arc<dyn Entropy>;
@@ -192,13 +191,13 @@ pub async fn copy_account(store: &dyn Store, template: &[StoredValue], count: us
             template.iter().map(move |value| (slot, address.clone(), value))
         });
         let copies = copies.map(|(slot, address, value)| {
-            copy(value, (&Key::new(slot, value.key.name()), &address), &sealer, &*entropy)
+            copy(value, (&Key::new(tables::slot(slot), value.key.name()), &address), &sealer, &*entropy)
         });
         store.import(copies.collect(), now).await.expect("the import succeeds");
     }
 }
 
-/// Copies a value to a new store key, replacing the email address and re-encrypting it.
+/// Copies a value to a new store key, replacing the email address and the user name, and re-encrypting it.
 fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entropy: &dyn Entropy) -> StoredValue {
     let reencrypt = |bytes: &Vec<u8>| {
         let Ok(mut plaintext) = sealer.open(&value.key, bytes) else { return bytes.clone() };
@@ -208,7 +207,15 @@ fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entr
                 found.copy_from_slice(address.as_bytes());
             }
         }
-        sealer.seal(key, &plaintext, entropy)
+        let sealed = sealer.seal(key, &plaintext, entropy);
+        if key.name() != tables::USER {
+            return sealed;
+        }
+        let mut user: User = records::open(sealer, key, &sealed).expect("an account");
+        let mut random = [0; 6];
+        entropy.fill(&mut random);
+        user.account.as_mut().expect("an account").user_name = UserName::random(random);
+        records::seal(sealer, key, &user, entropy).expect("a record")
     };
     let content = match &value.content {
         Content::Record(record, expires_at) => {

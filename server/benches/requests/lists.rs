@@ -1,8 +1,9 @@
 //! What lists, searches and audit queries cost with few and with many accounts and events.
 
+use std::ops::RangeInclusive;
 use std::time::Instant;
 
-use futures::{TryStreamExt as _, future::try_join_all};
+use futures::TryStreamExt as _;
 use postern::platform::SystemEntropy;
 use postern_app::Services;
 use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat};
@@ -14,20 +15,20 @@ use testkit::operator::{ADA, Postern};
 use crate::scale::{account_values, copy_account, dataset_bytes};
 
 /// The command-line argument that selects these benchmarks.
-pub const MODE: &str = "directory";
+pub const MODE: &str = "lists";
 
 /// The numbers of accounts and of events.
 const SIZES: [(usize, usize); 2] = [(1_000, 1_000), (100_000, 1_000_000)];
-/// One person gets this many of the events that are added for each size, which fills a page.
+/// One person gets this many of the events that are added for each size. In a large log, one request finds few of them.
 const EVENTS_OF_PERSON: usize = 100;
 const BATCH_SIZE: usize = 1_000;
 const ROUNDS: usize = 201;
 
 pub async fn measure() {
     println!(
-        "| Store | Accounts | Events | Size | Page of accounts | Search | Page of events | One person's events | Export | Memory growth |"
+        "| Store | Accounts | Events | Size | Page of accounts | Search | Sorted substring search | Page of events | One person's events | Export | Memory growth |"
     );
-    println!("|---|---|---|---|---|---|---|---|---|---|");
+    println!("|---|---|---|---|---|---|---|---|---|---|---|");
     for postern in [Postern::redis(), Postern::embedded().await] {
         let postern = postern.with_account().await;
         let (services, store) = postern.services().await;
@@ -37,7 +38,7 @@ pub async fn measure() {
         let person: UserId = admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
         for (accounts, events) in SIZES {
             copy_account(&*store, &template, accounts - present.0).await;
-            services.users.directory.rebuild().await.expect("a store");
+            services.maintenance.rebuild().await.expect("a store");
             add_events(&services, person, events - present.1).await;
             present = (accounts, events);
 
@@ -45,12 +46,22 @@ pub async fn measure() {
             let everything = AuditQuery::default();
             let listed = admin.accounts(&everybody, None).await.expect("a page").items;
             let search = AccountQuery { search: Some(listed[1].address.address.clone()), ..AccountQuery::default() };
+            let sorted = AccountQuery {
+                search: Some("@a.test".to_owned()),
+                sort: Some("name".to_owned()),
+                ..AccountQuery::default()
+            };
             let of_person = AuditQuery { account: Some(person.to_string()), ..AuditQuery::default() };
+            let account_page =
+                async |query: &AccountQuery| admin.accounts(query, None).await.expect("a page").items.len();
+            let event_page =
+                async |query: &AuditQuery| admin.audit_events(query, None).await.expect("a page").items.len();
             let times = [
-                median_ms(50, async || admin.accounts(&everybody, None).await.expect("a page").items.len()).await,
-                median_ms(1, async || admin.accounts(&search, None).await.expect("a page").items.len()).await,
-                median_ms(50, async || admin.audit_events(&everything, None).await.expect("a page").items.len()).await,
-                median_ms(50, async || admin.audit_events(&of_person, None).await.expect("a page").items.len()).await,
+                median_ms(50..=50, async || account_page(&everybody).await).await,
+                median_ms(1..=50, async || account_page(&search).await).await,
+                median_ms(50..=50, async || account_page(&sorted).await).await,
+                median_ms(50..=50, async || event_page(&everything).await).await,
+                median_ms(1..=50, async || event_page(&of_person).await).await,
             ];
 
             let started_at = Instant::now();
@@ -85,18 +96,18 @@ async fn add_events(services: &Services, person: UserId, count: usize) {
         AuditEvent { subject, ..services.admin.event(Action::SignedIn) }
     };
     for offset in (0..count).step_by(BATCH_SIZE) {
-        let writes = (offset..count.min(offset + BATCH_SIZE)).map(|number| services.users.audit.record(event(number)));
-        try_join_all(writes).await.expect("a store");
-        services.users.indexer.catch_up().await.expect("a store");
+        let events = (offset..count.min(offset + BATCH_SIZE)).map(event).collect();
+        services.audit.record_all(events).await.expect("a store");
+        services.audit.chain_pending().await.expect("a store");
     }
 }
 
-/// Times a query that returns `expected` items.
-async fn median_ms(expected: usize, query: impl AsyncFn() -> usize) -> f64 {
+/// Times a query that returns an `expected` number of items.
+async fn median_ms(expected: RangeInclusive<usize>, query: impl AsyncFn() -> usize) -> f64 {
     let mut times = Vec::new();
     for _ in 0..ROUNDS {
         let started_at = Instant::now();
-        assert_eq!(query().await, expected);
+        assert!(expected.contains(&query().await));
         times.push(started_at.elapsed());
     }
     times.sort();
