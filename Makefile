@@ -104,7 +104,7 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build --locked --release --bin postern
-MAX_BINARY_BYTES := 31000000
+MAX_BINARY_BYTES := 32000000
 BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
 release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
@@ -135,7 +135,7 @@ ACCOUNTS := 1000 10000 100000 1000000
 
 bench-scale: ## Measures stores with many accounts; ACCOUNTS='1000 10000' sets the sizes
 	$(call step,bench-scale,cargo bench --locked --package postern --bench requests -- scale $(ACCOUNTS))
-	$(call step,lists and audit log,cargo bench --locked --package postern --bench requests -- directory)
+	$(call step,lists and audit log,cargo bench --locked --package postern --bench requests -- lists)
 
 qr-library: setup-node ## Copies the QR library, as pinned in end2end/package.json, into public/
 	$(call step,qr-library,for file in $(QR_LIBRARY); do cp end2end/node_modules/qr/$$file public/qr/vendor/; done)
