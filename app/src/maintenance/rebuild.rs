@@ -30,15 +30,20 @@ impl Maintenance {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn rebuild(&self) -> Result<()> {
-        let store = &self.backend.store;
-        let mut scan = store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
-        while let Some(values) = scan.next().await? {
-            let ids: Vec<UserId> = values.iter().filter_map(|value| tables::owner(&value.key)).collect();
-            let rebuilds = stream::iter(ids).map(|id| self.rebuild_unless_corrupt(id));
-            rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
-        }
-        store.delete(&tables::rebuild_marker(), Expect::Anything, self.backend.now()).await?;
+        let rebuilds = stream::iter(self.user_ids().await?).map(|id| self.rebuild_unless_corrupt(id));
+        rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
+        self.backend.store.delete(&tables::rebuild_marker(), Expect::Anything, self.backend.now()).await?;
         Ok(())
+    }
+
+    /// Reads all ids before anything is written, because the embedded store cannot reuse pages while a scan is open.
+    async fn user_ids(&self) -> Result<Vec<UserId>> {
+        let mut ids = Vec::new();
+        let mut scan = self.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
+        while let Some(values) = scan.next().await? {
+            ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
+        }
+        Ok(ids)
     }
 
     async fn rebuild_unless_corrupt(&self, id: UserId) -> Result<()> {
