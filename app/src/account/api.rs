@@ -65,7 +65,7 @@ struct FactorResponse {
     ),
 )]
 async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let context = ActiveSession::of(&request, StartSession::WithoutCookie).await?.context;
+    let context = ActiveSession::extract(&request, StartSession::WithoutCookie).await?.context;
     let state = users.load_session_state(&context).await?;
     let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),

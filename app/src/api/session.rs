@@ -10,7 +10,7 @@ impl<S: Sync> FromRequestParts<S> for ActiveSession {
     type Rejection = Problem;
 
     async fn from_request_parts(request: &mut Parts, _: &S) -> Result<Self, Problem> {
-        Ok(Self::of(request, StartSession::Never).await?)
+        Ok(Self::extract(request, StartSession::Never).await?)
     }
 }
 

@@ -31,7 +31,7 @@ impl LazySession {
         Self(Arc::new(Inner { sessions, network, loaded: Mutex::default() }))
     }
 
-    pub(crate) fn of(request: &Parts) -> Result<&Self, InternalError> {
+    pub(crate) fn extract(request: &Parts) -> Result<&Self, InternalError> {
         request.extensions.get().ok_or(InternalError::MissingSession)
     }
 
@@ -66,8 +66,8 @@ impl LazySession {
 
 impl CurrentSession {
     /// Returns the session of a request, which is loaded only once.
-    pub(crate) async fn of(request: &Parts) -> Result<Self, InternalError> {
-        let lazy = LazySession::of(request)?;
+    pub(crate) async fn extract(request: &Parts) -> Result<Self, InternalError> {
+        let lazy = LazySession::extract(request)?;
         if let Some(session) = lazy.loaded().clone() {
             return Ok(session);
         }
@@ -105,8 +105,8 @@ pub(crate) enum NoSession {
 
 impl ActiveSession {
     /// Resumes or starts the session of a request. The rest of the request uses the language of its account.
-    pub(crate) async fn of(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
-        let current = CurrentSession::of(request).await.map_err(|error| NoSession::Failed(error.into()))?;
+    pub(crate) async fn extract(request: &Parts, start: StartSession) -> Result<Self, NoSession> {
+        let current = CurrentSession::extract(request).await.map_err(|error| NoSession::Failed(error.into()))?;
         let may_start = || match start {
             StartSession::Never => false,
             StartSession::WithoutCookie => !current.has_cookie(&request.headers),
@@ -155,7 +155,7 @@ impl Creator {
         if availability == Availability::Everyone {
             return Ok(None);
         }
-        let state = match ActiveSession::of(&self.0, StartSession::Never).await {
+        let state = match ActiveSession::extract(&self.0, StartSession::Never).await {
             Ok(session) => session.state,
             Err(NoSession::Missing | NoSession::SignedOut) => None,
             Err(NoSession::Failed(error)) => return Err(error),

@@ -48,7 +48,7 @@ fn already_signed_in() -> Problem {
     ),
 )]
 async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<impl IntoResponse> {
-    let context = ActiveSession::of(&request, StartSession::Always).await?.context;
+    let context = ActiveSession::extract(&request, StartSession::Always).await?.context;
     if context.is_signed_in() {
         return Err(already_signed_in());
     }

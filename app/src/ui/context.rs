@@ -132,7 +132,7 @@ pub(super) fn provide_request(site: &Site) {
 
 /// Returns the session of the current request, whether or not it is valid.
 pub(crate) async fn current_session() -> Result<CurrentSession, InternalError> {
-    CurrentSession::of(&expect_context()).await
+    CurrentSession::extract(&expect_context()).await
 }
 
 /// Returns the context of the current request.

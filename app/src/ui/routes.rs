@@ -344,7 +344,7 @@ impl<H> Endpoint<H> {
             SessionPolicy::Start => StartSession::Always,
         };
         let target = path::target(&request.uri);
-        let session = ActiveSession::of(request, start).await.map_err(|reason| match reason {
+        let session = ActiveSession::extract(request, start).await.map_err(|reason| match reason {
             NoSession::Missing => ErrorPage::SessionExpired.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::SignedOut => ErrorPage::SignedOut.reply(StatusCode::UNAUTHORIZED, site, target),
             NoSession::Failed(error) => error_reply(&error, site, target),
@@ -433,7 +433,7 @@ fn render_without_hydration<V: IntoView + 'static>(
 }
 
 async fn has_role(request: &Parts) -> bool {
-    let session = ActiveSession::of(request, StartSession::Never).boxed().await;
+    let session = ActiveSession::extract(request, StartSession::Never).boxed().await;
     session.is_ok_and(|session| session.state.is_some_and(|state| state.user().role().is_some()))
 }
 
@@ -482,7 +482,7 @@ impl Endpoint<FormHandler> {
                 Err(reply) => reply.into_response(),
             };
             // The session is saved here already, because a retry has to get its cookie too.
-            LazySession::of(&parts)?.commit(&mut response).await?;
+            LazySession::extract(&parts)?.commit(&mut response).await?;
             Ok(response)
         };
         let response =

@@ -37,7 +37,7 @@ pub(super) async fn submit_once(
     accepts_expired_token: bool,
     run: BoxFuture<'_, Result<Response>>,
 ) -> Result<Response> {
-    let session = LazySession::of(request)?;
+    let session = LazySession::extract(request)?;
     let sessions = session.sessions();
     let target = path::target(&request.uri);
     let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, site, target).into_response();
@@ -49,8 +49,8 @@ pub(super) async fn submit_once(
         Some(token) if !accepts_expired_token && token.is_too_old(site.now()) => {
             return Ok(conflict(ErrorPage::PageTooOld));
         }
-        Some(_) if policy.starts_session() => CurrentSession::of(request).await?.submitter().await?.or(network),
-        Some(_) if is_per_session => CurrentSession::of(request).await?.submitter().await?,
+        Some(_) if policy.starts_session() => CurrentSession::extract(request).await?.submitter().await?.or(network),
+        Some(_) if is_per_session => CurrentSession::extract(request).await?.submitter().await?,
         Some(_) => network,
     };
     let Some(submitter) = submitter else { return run.await };

@@ -41,7 +41,7 @@ async fn export(
     request: Parts,
 ) -> Response {
     let page = || Redirect::to(&url(PAGE, &parameters(&query))).into_response();
-    let session = match ActiveSession::of(&request, StartSession::Never).await {
+    let session = match ActiveSession::extract(&request, StartSession::Never).await {
         Ok(session) => session,
         Err(NoSession::Missing | NoSession::SignedOut) => return page(),
         Err(NoSession::Failed(error)) => return error_reply(&error, &site, EXPORT).into_response(),
