@@ -22,7 +22,7 @@ pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
         println!("The configuration is valid. Add --connect to test the store and the mail server.");
         return Ok(());
     }
-    let mut results = vec![("store", store(config).await), ("mail", mail(config).await)];
+    let mut results = vec![("store", probe_store(config).await), ("mail", probe_mail(config).await)];
     if let Some(files) = config.certificate_files() {
         let host = config.public_origin.host();
         let result = Certificate::read(files, host).map(|leaf| format!("valid for {host} until {}", leaf.not_after));
@@ -41,7 +41,7 @@ pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
 }
 
 /// Checks the store. Returns a summary.
-pub async fn store(config: &Config) -> Result<String> {
+pub async fn probe_store(config: &Config) -> Result<String> {
     if !store::is_shared(config) {
         let dir = &config.data_dir;
         if let Some(summary) = check_running_portal(config).await? {
@@ -82,7 +82,7 @@ async fn check_running_portal(config: &Config) -> Result<Option<String>> {
 }
 
 /// Checks the mail server. Returns a summary.
-pub async fn mail(config: &Config) -> Result<String> {
+pub async fn probe_mail(config: &Config) -> Result<String> {
     let Mail::Smtp(settings) = &config.mail else {
         return Ok("not configured; the demo shows emails at /outbox".to_owned());
     };

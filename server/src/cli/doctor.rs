@@ -85,8 +85,8 @@ pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
 async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Finding)> {
     let problem = |error: anyhow::Error| (Problem, format_error_chain(&*error));
     let mut findings = vec![
-        ("store", check::store(config).await.map_or_else(problem, |text| (Good, text))),
-        ("mail", check::mail(config).await.map_or_else(problem, |text| (Good, text))),
+        ("store", check::probe_store(config).await.map_or_else(problem, |text| (Good, text))),
+        ("mail", check::probe_mail(config).await.map_or_else(problem, |text| (Good, text))),
     ];
     // The store check has already reported any error.
     if store::is_shared(config)
