@@ -35,11 +35,7 @@ pub(super) enum QuorumCommand {
     Code(RequesterArgs),
     /// Shows how many custodians have joined a session
     #[command(after_help = examples(&["quorum status $SESSION"]))]
-    Status {
-        /// The session ID or link
-        #[arg(allow_hyphen_values = true)]
-        session: String,
-    },
+    Status(SessionArg),
     /// Ends your session and deletes its shares
     #[command(after_help = examples(&["quorum end $SESSION --private-file session.key"]))]
     End(RequesterArgs),
@@ -54,27 +50,32 @@ pub(super) enum DrillCommand {
     /// Answers a drill with your share, which does not leave this machine
     #[command(after_help = examples(&["quorum drill answer $DRILL --share-file my.share"]))]
     Answer {
-        /// The drill ID or link
-        #[arg(allow_hyphen_values = true)]
-        drill: String,
+        #[command(flatten)]
+        drill: DrillArg,
         /// File with your share [default: prompt or standard input]
         #[arg(long, value_name = "FILE")]
         share_file: Option<PathBuf>,
     },
     /// Starts a new drill, which all custodians have to answer
     #[command(after_help = examples(&["quorum drill start $DRILL"]))]
-    Start {
-        /// The drill ID or link
-        #[arg(allow_hyphen_values = true)]
-        drill: String,
-    },
+    Start(DrillArg),
     /// Shows who has answered
     #[command(after_help = examples(&["quorum drill status $DRILL"]))]
-    Status {
-        /// The drill ID or link
-        #[arg(allow_hyphen_values = true)]
-        drill: String,
-    },
+    Status(DrillArg),
+}
+
+#[derive(Debug, Args)]
+pub(super) struct SessionArg {
+    /// The session ID or link
+    #[arg(value_name = "SESSION", allow_hyphen_values = true)]
+    pub id: String,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct DrillArg {
+    /// The drill ID or link
+    #[arg(value_name = "DRILL", allow_hyphen_values = true)]
+    pub id: String,
 }
 
 #[derive(Debug, Args)]
@@ -117,9 +118,8 @@ pub(super) struct AskArgs {
 
 #[derive(Debug, Args)]
 pub(super) struct JoinArgs {
-    /// The session ID or link
-    #[arg(allow_hyphen_values = true)]
-    pub session: String,
+    #[command(flatten)]
+    pub session: SessionArg,
     /// File with your share [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub share_file: Option<PathBuf>,
@@ -128,9 +128,8 @@ pub(super) struct JoinArgs {
 /// The arguments of commands that need the private key of a session.
 #[derive(Debug, Args)]
 pub(super) struct RequesterArgs {
-    /// The session ID or link
-    #[arg(allow_hyphen_values = true)]
-    pub session: String,
+    #[command(flatten)]
+    pub session: SessionArg,
     /// File with the session's private key [default: prompt or standard input]
     #[arg(long, value_name = "FILE")]
     pub private_file: Option<PathBuf>,

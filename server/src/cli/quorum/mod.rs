@@ -59,7 +59,7 @@ fn dispatch(command: &QuorumCommand, portal: impl Fn() -> Result<PortalClient>) 
         QuorumCommand::Ask(args) => start_session(args, &portal()?),
         QuorumCommand::Join(args) => join(args, &portal()?),
         QuorumCommand::Code(args) => code(args, &portal()?),
-        QuorumCommand::Status { session } => status(session, &portal()?),
+        QuorumCommand::Status(session) => status(&session.id, &portal()?),
         QuorumCommand::End(args) => end(args, &portal()?),
         QuorumCommand::Drill(command) => drill(command, &portal()?),
     }
@@ -153,7 +153,7 @@ fn start_session(args: &AskArgs, portal: &PortalClient) -> Result<CommandOutput>
 }
 
 fn join(args: &JoinArgs, portal: &PortalClient) -> Result<CommandOutput> {
-    let id = portal.session_id(&args.session)?;
+    let id = portal.session_id(&args.session.id)?;
     let share = read_secret(args.share_file.as_deref(), SHARE_PROMPT)?;
     let is_encrypted = is_armored(share.expose());
     let body = if is_encrypted { json!({ "encrypted_share": share }) } else { json!({ "share": share }) };
@@ -167,7 +167,7 @@ fn join(args: &JoinArgs, portal: &PortalClient) -> Result<CommandOutput> {
 }
 
 fn code(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
-    let id = portal.session_id(&args.session)?;
+    let id = portal.session_id(&args.session.id)?;
     let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
     let body = json!({ "private": private.expose().trim() });
     let code: QuorumCode = portal.fetch(Method::POST, &format!("/sessions/{id}/totp"), Some(&body))?;
@@ -187,7 +187,7 @@ fn status(session: &str, portal: &PortalClient) -> Result<CommandOutput> {
 }
 
 fn end(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
-    let id = portal.session_id(&args.session)?;
+    let id = portal.session_id(&args.session.id)?;
     let private = read_secret(args.private_file.as_deref(), PRIVATE_KEY_PROMPT)?;
     let body = json!({ "private": private.expose().trim() });
     portal.send(Method::DELETE, &format!("/sessions/{id}"), Some(&body))?;
@@ -198,7 +198,7 @@ fn end(args: &RequesterArgs, portal: &PortalClient) -> Result<CommandOutput> {
 fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput> {
     match command {
         DrillCommand::Answer { drill, share_file } => {
-            let id = portal.drill_id(drill)?;
+            let id = portal.drill_id(&drill.id)?;
             let share: Share = read_secret(share_file.as_deref(), SHARE_PROMPT)?.expose().parse()?;
             let QuorumDrill { challenge, custodians, .. } =
                 portal.fetch(Method::GET, &format!("/drills/{id}"), None)?;
@@ -210,13 +210,13 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<CommandOutput>
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/answers"), Some(&body))?;
             Ok(drill_output("Your answer was recorded. ", &drill))
         }
-        DrillCommand::Start { drill } => {
-            let id = portal.drill_id(drill)?;
+        DrillCommand::Start(drill) => {
+            let id = portal.drill_id(&drill.id)?;
             let drill = portal.fetch(Method::POST, &format!("/drills/{id}/restart"), None)?;
             Ok(drill_output("A new drill has started. ", &drill))
         }
-        DrillCommand::Status { drill } => {
-            let id = portal.drill_id(drill)?;
+        DrillCommand::Status(drill) => {
+            let id = portal.drill_id(&drill.id)?;
             Ok(drill_output("", &portal.fetch(Method::GET, &format!("/drills/{id}"), None)?))
         }
     }
