@@ -132,9 +132,9 @@ def main():
     assert register(old, BANK, bank_key, user) == user
     assert log_in(old, SHOP, shop_key, user)["credentialId"] == text(shop_key.id)
     assert log_in(old, BANK, bank_key, user)["key_handle_hash"] == text(sha256(bank_key.id))
-    user = register_u2f(old, token)
-    sign_u2f(old, token, user)
-    log_in(old, SHOP, token, user)
+    u2f_user = register_u2f(old, token)
+    sign_u2f(old, token, u2f_user)
+    log_in(old, SHOP, token, u2f_user)
 
     new = Service("bob@example.org")
     pairs = {"oldKeyId": old.key, "oldKeySecret": old.secret, "newKeyId": new.key, "newKeySecret": new.secret}
@@ -146,10 +146,10 @@ def main():
     expect(200, new.call("POST", f"{SECOND}/totp/{phone.id}/validate", {"code": phone.code(ahead=30)}))
     log_in(new, SHOP, shop_key, user)
     log_in(new, BANK, bank_key, user)
-    sign_u2f(new, token, user)
-    log_in(new, SHOP, token, user)
+    sign_u2f(new, token, u2f_user)
+    log_in(new, SHOP, token, u2f_user)
     expect(204, new.call("DELETE", f"{FIRST}/totp/{phone.id}"))
-    expect(204, new.call("DELETE", f"{FIRST}/u2f/{user}"))
+    expect(204, new.call("DELETE", f"{FIRST}/u2f/{u2f_user}"))
     expect(204, new.call("DELETE", f"{FIRST}/webauthn/user", headers={"X-MFA-UserUUID": user}))
     expect(404, new.call("POST", f"{SECOND}/webauthn/login", headers=webauthn_headers(SHOP, user)))
 
