@@ -93,6 +93,7 @@ impl AdminService {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
         let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
         let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
+        let last_used_at = last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in);
         Ok(Some(AccountSummary {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
@@ -100,7 +101,7 @@ impl AdminService {
             display_name: account.display_name.clone(),
             address: (&address).into(),
             created_at: account.created_at.rfc3339(),
-            last_used_at: last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
+            last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
             disabled_at: account.disabled_at.map(Timestamp::rfc3339),
             role: user.role().map(|grant| grant.role),
             factors: second_factors(user).map(|record| record.kind.to_string()).collect(),

@@ -73,8 +73,8 @@ pub struct AccountSummary {
     pub address: DisplayAddress,
     /// When the account was created.
     pub created_at: String,
-    /// When the account was last used.
-    pub last_used_at: String,
+    /// When the account was last used, or null if the person has never signed in.
+    pub last_used_at: Option<String>,
     /// When the account was disabled, or null if it is enabled.
     pub disabled_at: Option<String>,
     /// `administrator`, `help-desk`, `auditor` or null.
@@ -109,8 +109,8 @@ pub struct AccountView {
     pub former_addresses: Vec<String>,
     /// When the account was created.
     pub created_at: String,
-    /// When the account was last used.
-    pub last_used_at: String,
+    /// When the account was last used, or null if the person has never signed in.
+    pub last_used_at: Option<String>,
     /// When the account was disabled, or null if it is enabled.
     pub disabled_at: Option<String>,
     /// `administrator`, `help-desk`, `auditor` or null.

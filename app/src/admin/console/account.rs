@@ -8,8 +8,8 @@ use serde::de::IntoDeserializer as _;
 use serde::de::value::{Error as ValueError, StrDeserializer};
 
 use super::components::{
-    self, SCRIPTS, account_url, card, day, disclosure, filter_form, link, list, names, page, secret_page, section,
-    select, table, text_field, time, two_lines, url,
+    self, SCRIPTS, account_url, card, day, disclosure, filter_form, link, list, names, optional_time, page,
+    secret_page, section, select, table, text_field, time, two_lines, url,
 };
 use super::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::operation::parse;
@@ -193,7 +193,7 @@ fn summary(account: &AccountView, frame: &Frame) -> AnyView {
         (t!("admin-status"), status),
         (t!("admin-role"), names(account.role.map(i18n::role))),
         (t!("account-created"), day(&account.created_at)),
-        (t!("admin-last-used"), (!is_invited).then(|| time(&account.last_used_at, frame.now)).into_any()),
+        (t!("admin-last-used"), optional_time(account.last_used_at.as_deref(), frame.now)),
     ];
     let facts = facts.map(|(name, value)| view! { <Fact name>{value}</Fact> });
     card(view! { <Facts>{facts}</Facts> })
@@ -239,7 +239,7 @@ fn factors(forms: &Forms<'_>) -> AnyView {
         [
             factor.name.clone().into_any(),
             names(states.into_iter().flatten()),
-            factor.last_used_at.as_ref().map_or_else(|| names(None::<&str>), |at| time(at, forms.frame.now)),
+            optional_time(factor.last_used_at.as_deref(), forms.frame.now),
             remove.into_any(),
         ]
     };

@@ -3,8 +3,8 @@
 use postern_core::model::Permission;
 
 use super::components::{
-    SCRIPTS, account_url, card, disclosure, filter_form, form, link, names, next_page, page, select, table, text_field,
-    time, two_lines,
+    SCRIPTS, account_url, card, disclosure, filter_form, form, link, names, next_page, optional_time, page, select,
+    table, text_field, two_lines,
 };
 use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
@@ -73,14 +73,13 @@ pub fn view(frame: &Frame, filter: &AccountQuery, accounts: AccountPage, catalog
             AccountState::Active => None,
             AccountState::Disabled => Some(t!("admin-status-disabled")),
         };
-        let last_used = (account.state != AccountState::Invited).then(|| time(&account.last_used_at, frame.now));
         let name = link(account_url(&account.id), account.display_name.unwrap_or(account.user_name));
         [
             two_lines(name, Some(account.address.address)),
             names(kinds.iter().map(|kind| catalog.label(kind).name)),
             names(account.groups),
             names(status.into_iter().chain(account.role.map(i18n::role))),
-            last_used.into_any(),
+            optional_time(account.last_used_at.as_deref(), frame.now),
         ]
     });
     let headings =

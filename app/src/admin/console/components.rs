@@ -102,10 +102,18 @@ pub fn two_lines(first: impl IntoAny, second: Option<String>) -> AnyView {
     (first.into_any(), second).into_any()
 }
 
+/// What an empty cell shows.
+const DASH: &str = "\u{2013}";
+
 /// Renders a list of names, or a dash.
 pub fn names(names: impl IntoIterator<Item = impl ToString>) -> AnyView {
     let text = names.into_iter().map(|name| name.to_string()).collect::<Vec<_>>().join(", ");
-    if text.is_empty() { "\u{2013}".into_any() } else { text.into_any() }
+    if text.is_empty() { DASH.into_any() } else { text.into_any() }
+}
+
+/// Renders a time like [`time`], or a dash.
+pub fn optional_time(at: Option<&str>, now: Timestamp) -> AnyView {
+    at.map_or_else(|| DASH.into_any(), |at| time(at, now))
 }
 
 /// Renders a time from a view (RFC 3339), relative to `now` if it is recent.

@@ -82,6 +82,7 @@ async fn invited_person_can_be_grouped_given_a_token_and_disabled_without_gettin
     assert!(!is_admitted(&app, GRACE).await, "enabling revives nothing");
     let account = admin.account(&GRACE).await.done();
     assert_eq!((account.groups.len(), account.unconfirmed_tokens.len()), (2, 1));
+    assert_eq!(account.last_used_at, None);
 }
 
 #[tokio::test]

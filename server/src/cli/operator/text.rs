@@ -130,7 +130,7 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
         [
             address(&account.address),
             account.created_at.clone(),
-            last_used(account.state, &account.last_used_at),
+            last_used(account.last_used_at.as_deref()),
             list(&account.factors),
             account.sessions.to_string(),
             account.app_passwords.to_string(),
@@ -147,8 +147,8 @@ pub fn accounts(accounts: &[AccountSummary]) -> String {
     table(heading, accounts.iter().map(row))
 }
 
-fn last_used(state: AccountState, time: &str) -> String {
-    if state == AccountState::Invited { "never" } else { time }.to_owned()
+fn last_used(time: Option<&str>) -> String {
+    time.unwrap_or("never").to_owned()
 }
 
 pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
@@ -192,7 +192,7 @@ pub fn account(account: &AccountView) -> String {
         ("name", account.display_name.clone()),
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
         ("created", Some(account.created_at.clone())),
-        ("last used", Some(last_used(account.state, &account.last_used_at))),
+        ("last used", Some(last_used(account.last_used_at.as_deref()))),
         ("disabled", account.disabled_at.clone()),
         ("role", account.role.map(|role| role.name().to_owned())),
         ("groups", Some(list(&account.groups))),
@@ -351,7 +351,7 @@ mod tests {
             role: Some(Role::Auditor),
             address: display_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
-            last_used_at: "2027-01-16T08:00:00Z".to_owned(),
+            last_used_at: Some("2027-01-16T08:00:00Z".to_owned()),
             factors: factors.iter().map(ToString::to_string).collect(),
             sessions: 2,
             app_passwords: 1,
@@ -424,7 +424,7 @@ mod tests {
             older_events: 8,
             address: display_address("ada@example.org"),
             created_at: String::new(),
-            last_used_at: String::new(),
+            last_used_at: Some(String::new()),
             factors: vec![factor],
             sessions: Vec::new(),
             app_passwords: 0,
