@@ -74,7 +74,20 @@ async fn redis_that_the_log_has_filled_recovers_and_keeps_account_changes() {
     assert!(export("account.created").contains(r#""subject":"ada""#));
     let (status, output) = postern.run(&["audit", "verify"], &[], &[]);
     assert_eq!(status, 0, "{output}");
-    assert!(postern.run(&["doctor"], &[], &[]).1.contains("raise the maxmemory of Redis"));
+}
+
+#[tokio::test]
+async fn doctor_warns_before_the_log_fills_redis() {
+    let postern = Postern::redis().with_account().await;
+    let (services, _store) = postern.services().await;
+    for _ in 0..10 {
+        add_sign_ins(&services, 1_000).await;
+    }
+    // Redis is then 80 % full, which leaves the log exactly the room that it takes.
+    let max = (used_memory(&postern) / 4 * 5).to_string();
+    assert_eq!(redis(&postern).cli(&["config", "set", "maxmemory", &max]), "OK");
+    let (_, output) = postern.run(&["doctor"], &[], &[]);
+    assert!(output.contains("raise the maxmemory of Redis"), "{output}");
 }
 
 #[tokio::test]
