@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
+use postern_app::audit::StoreMemory;
 use postern_app::maintenance::{
     Converter, ExcludedAccount, Upgrade, UpgradeStage, excluded_accounts, import_old_events,
 };
@@ -93,7 +94,7 @@ pub(super) async fn convert(
         let path =
             write_backup(config, &upgrade, now).await.context("the store was not upgraded, for lack of a backup")?;
         eprintln!("The store is backed up in {}.", path.display());
-        check_room(open_store, std::fs::metadata(&path)?.len()).await?;
+        check_room(open_store.identity_memory().await?, std::fs::metadata(&path)?.len())?;
         backup = Some(path);
         upgrade.begin().await?;
     }
@@ -110,8 +111,8 @@ pub(super) async fn convert(
 
 /// Refuses to begin on a Redis that could fill up halfway, because neither version would then start. The conversion
 /// writes the new records before it deletes the old ones. The factor 2 allows for Redis's overhead.
-async fn check_room(store: &OpenStore, backup_bytes: u64) -> Result<()> {
-    let Some(memory) = store.identity_memory().await? else { return Ok(()) };
+fn check_room(memory: Option<StoreMemory>, backup_bytes: u64) -> Result<()> {
+    let Some(memory) = memory else { return Ok(()) };
     let needed = memory.used + 2 * backup_bytes;
     ensure!(
         needed <= memory.max,
@@ -190,5 +191,19 @@ fn print_report(excluded: &[ExcludedAccount]) {
             let names = no_longer_matches.join(", ");
             println!("  {address} is a subaddress, and no longer matches its domain in: {}", names.escape_debug());
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn upgrade_needs_room_for_twice_the_backup() {
+        let memory = Some(StoreMemory { used: 60_000_000, max: 100_000_000 });
+        assert!(check_room(memory, 20_000_000).is_ok());
+        let error = check_room(memory, 25_000_000).expect_err("too little room").to_string();
+        assert!(error.contains("raise its maxmemory to 110 MB"), "{error}");
+        assert!(check_room(None, 25_000_000).is_ok());
     }
 }

@@ -92,13 +92,13 @@ async fn upgrade_is_refused_while_an_instance_serves() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn upgrade_is_refused_on_a_redis_without_room_for_it() {
+async fn upgrade_leaves_a_full_redis_unchanged() {
     let portal = Portal::with_store_of(&releases().join("0.1.0-redis")).await;
     let redis = portal.redis.as_ref().expect("a Redis");
     let before = contents(&*portal.process.store().await, time(UPGRADED_AT)).await;
     assert_eq!(redis.cli(&["config", "set", "maxmemory", "100000"]), "OK");
     let message = failure(&portal, &["upgrade"]);
-    assert!(message.contains("raise its maxmemory"), "{message}");
+    assert!(message.contains("the store was not upgraded"), "{message}");
     assert_eq!(redis.cli(&["config", "set", "maxmemory", "0"]), "OK");
     assert_eq!(contents(&*portal.process.store().await, time(UPGRADED_AT)).await, before);
 }
