@@ -3,7 +3,7 @@
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::UserId;
-use postern_core::port::{Expect, Scope};
+use postern_core::port::Expect;
 
 use super::service::Maintenance;
 use crate::users::tables;
@@ -34,16 +34,6 @@ impl Maintenance {
         rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
         self.backend.store.delete(&tables::rebuild_marker(), Expect::Anything, self.backend.now()).await?;
         Ok(())
-    }
-
-    /// Reads all ids before anything is written, because the embedded store cannot reuse pages while a scan is open.
-    async fn user_ids(&self) -> Result<Vec<UserId>> {
-        let mut ids = Vec::new();
-        let mut scan = self.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
-        while let Some(values) = scan.next().await? {
-            ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
-        }
-        Ok(ids)
     }
 
     async fn rebuild_unless_corrupt(&self, id: UserId) -> Result<()> {

@@ -21,7 +21,7 @@ use crate::users::tables::{self, DELETIONS_LIMITS, USER};
 use crate::users::{FactorMethod, address_of};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
-use postern_core::model::{EmailAddress, Timestamp, User};
+use postern_core::model::{EmailAddress, Timestamp, User, UserId};
 use postern_core::port::{
     Content, Entropy, Expect, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
 };
@@ -490,18 +490,15 @@ impl Maintenance {
             return Ok(());
         }
         let now = self.backend.now();
-        let mut scan = self.backend.store.scan(Scope::Named(USER.to_owned()), now).await?;
-        while let Some(values) = scan.next().await? {
-            let queued = stream::iter(values).map(|value| self.notify_of_restore(value, as_of, now));
-            queued.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect::<()>().await?;
-        }
-        Ok(())
+        let queued = stream::iter(self.user_ids().await?).map(|id| self.notify_of_restore(id, as_of, now));
+        queued.buffer_unordered(MAX_CONCURRENT_WRITES).try_collect().await
     }
 
-    async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Result<()> {
-        let Some(user) = self.backend.records.decrypt_scanned::<User>(&value)? else { return Ok(()) };
-        if user.account.is_some() && !user.is_invited() {
-            self.emails.enqueue_restore_notice(value.key, as_of, now).await?;
+    async fn notify_of_restore(&self, id: UserId, as_of: Timestamp, now: Timestamp) -> Result<()> {
+        let key = tables::user(id);
+        let found = InternalError::skip_unreadable(self.backend.records.load(&key, now).await)?;
+        if found.is_some_and(|(user, _)| user.account.is_some() && !user.is_invited()) {
+            self.emails.enqueue_restore_notice(key.untyped(), as_of, now).await?;
         }
         Ok(())
     }

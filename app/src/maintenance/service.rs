@@ -15,10 +15,10 @@ use super::version::MOVED;
 use crate::backend::{Backend, portal_key};
 use crate::email::EmailQueue;
 use crate::hardware_tokens::HardwareTokens;
-use crate::users::Users;
+use crate::users::{Users, tables};
 use postern_core::engine::Result;
-use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, StoreError, Write};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::{Expect, Key, Scope, StoreError, Write};
 
 /// How long readiness checks fail after a wiped store is detected.
 const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
@@ -150,6 +150,17 @@ impl Maintenance {
         register_newest(store, &self.backend.records.sealer, now).await?;
         let was_recently_wiped = self.store_emptied_at().is_some_and(|lost_at| now < lost_at + LOSS_REPORT_PERIOD);
         if was_recently_wiped { Err(NotReady::StoreEmptied) } else { Ok(()) }
+    }
+
+    /// Returns the ids of all accounts. Callers write only afterwards, because the embedded store cannot reuse pages
+    /// while a scan is open.
+    pub(super) async fn user_ids(&self) -> Result<Vec<UserId>> {
+        let mut ids = Vec::new();
+        let mut scan = self.backend.store.scan(Scope::Named(tables::USER.to_owned()), self.backend.now()).await?;
+        while let Some(values) = scan.next().await? {
+            ids.extend(values.iter().filter_map(|value| tables::owner(&value.key)));
+        }
+        Ok(ids)
     }
 
     fn check_changed(&self, key: &Key, expected: &[u8], found: &[u8]) -> Result<(), NotReady> {

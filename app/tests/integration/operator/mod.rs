@@ -4,6 +4,7 @@ mod app;
 mod authentication;
 mod master_keys;
 mod restored;
+mod scans;
 
 use std::time::Duration;
 
