@@ -40,11 +40,7 @@ pub async fn finish(audit: &AuditLog) {
 async fn chain_events(audit: &AuditLog) {
     let log_limit = RateLimit::default();
     loop {
-        if let Err(error) = audit.chain_pending().await
-            && let Some(suppressed) = log_limit.permit()
-        {
-            tracing::warn!(target: TARGET, %error, suppressed, "audit events could not be chained");
-        }
+        log_limit.warn_on_error("audit events could not be chained", audit.chain_pending().await);
         if timeout(POLL_INTERVAL, audit.wait()).await.is_ok() {
             sleep(BATCH_DELAY).await;
         }
@@ -55,11 +51,7 @@ async fn limit_size(audit: &AuditLog, store: &OpenStore) {
     let log_limit = RateLimit::default();
     let mut checks = SizeChecks::default();
     loop {
-        if let Err(error) = checks.run(audit, store).await
-            && let Some(suppressed) = log_limit.permit()
-        {
-            tracing::warn!(target: TARGET, %error, suppressed, "the audit log could not be maintained");
-        }
+        log_limit.warn_on_error("the audit log could not be maintained", checks.run(audit, store).await);
         sleep(SIZE_CHECK_INTERVAL).await;
     }
 }

@@ -23,11 +23,7 @@ const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 pub async fn run_follow_ups(upkeep: Upkeep) {
     let log_limit = RateLimit::default();
     loop {
-        if let Err(error) = upkeep.run_follow_ups().await
-            && let Some(suppressed) = log_limit.permit()
-        {
-            tracing::warn!(%error, suppressed, "follow-ups could not be run and will be repeated");
-        }
+        log_limit.warn_on_error("follow-ups could not be run and will be repeated", upkeep.run_follow_ups().await);
         _ = timeout(POLL_INTERVAL, upkeep.wait_for_follow_up()).await;
     }
 }

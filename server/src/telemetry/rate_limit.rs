@@ -1,5 +1,6 @@
 //! Rate limiting for log messages that clients can trigger.
 
+use std::fmt::Display;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -20,6 +21,15 @@ impl RateLimit {
     /// Returns the suppressed count if a message may be logged now, or `None` if it must be suppressed.
     pub fn permit(&self) -> Option<u64> {
         self.permit_at(Instant::now())
+    }
+
+    /// Logs the error of a background task as a warning with the target `postern::upkeep`, unless it must be suppressed.
+    pub fn warn_on_error<T>(&self, message: &str, result: Result<T, impl Display>) {
+        if let Err(error) = result
+            && let Some(suppressed) = self.permit()
+        {
+            tracing::warn!(target: "postern::upkeep", %error, suppressed, "{message}");
+        }
     }
 
     fn permit_at(&self, now: Instant) -> Option<u64> {
