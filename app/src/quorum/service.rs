@@ -650,7 +650,7 @@ impl Quorum {
 
     /// Applies a rate limit to all sessions of a group together.
     async fn check_group_limit(&self, limit: &Limit, group: &Group) -> Result<()> {
-        let key = tables::group_window(group, limit.name);
+        let key = tables::group_rate_limit(group, limit.name);
         check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
     }
 

@@ -34,7 +34,7 @@ pub(super) fn session_window(owner: &str, name: &str) -> Key {
 }
 
 /// A rate limit of a group, over all its sessions.
-pub(super) fn group_window(group: &Group, name: &str) -> Key {
+pub(super) fn group_rate_limit(group: &Group, name: &str) -> Key {
     Key::new(group_slot(group), name)
 }
 

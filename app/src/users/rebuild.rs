@@ -6,7 +6,7 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{Timestamp, User, UserId, UserName};
 
 use super::records::{AddressEntry, CredentialEntry, PersonRow};
-use super::service::{Users, list_administrator};
+use super::service::{Users, update_administrator_list};
 use super::unique::{credentials, current_address};
 use super::{people, tables, user_names};
 use crate::audit::{Action, Actor};
@@ -29,7 +29,7 @@ impl Users {
         }
         people::stage_row(tx, id, PersonRow::of(&user).as_ref())?;
         if user.is_administrator() {
-            list_administrator(tx, id, true).await?;
+            update_administrator_list(tx, id, true).await?;
         }
         Ok(())
     }

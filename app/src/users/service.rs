@@ -191,7 +191,7 @@ impl Users {
             people::stage_row(tx, id, after.row.as_ref())?;
         }
         if before.is_administrator != after.is_administrator {
-            list_administrator(tx, id, after.is_administrator).await?;
+            update_administrator_list(tx, id, after.is_administrator).await?;
         }
         Ok(())
     }
@@ -346,7 +346,7 @@ impl Users {
 }
 
 /// Adds an account to the list of administrators, or removes it.
-pub(super) async fn list_administrator(
+pub(super) async fn update_administrator_list(
     tx: &mut Transaction<'_>,
     id: UserId,
     is_administrator: bool,

@@ -105,7 +105,7 @@ impl<'a> Upgrade<'a> {
         self.store.append(checkpoint, self.now).await?;
         let position = self.store.scan(Scope::Everything, self.now).await?.position();
         let is_converted_from = |key: &Key| kind_of(key).is_some_and(|kind| kind != Kind::Obsolete);
-        let values = self.collect(|value| value.is_long_lived(self.now) || is_converted_from(&value.key)).await?;
+        let values = self.scan_matching(|value| value.is_long_lived(self.now) || is_converted_from(&value.key)).await?;
         Ok((position, values))
     }
 
@@ -152,7 +152,7 @@ impl<'a> Upgrade<'a> {
     async fn write_new_values(&self) -> Result<Vec<String>, UpgradeError> {
         // Deleting the old indexes this early makes room in a Redis that is nearly full.
         self.delete_all(|key| is_converted(key) || kind_of(key) == Some(Kind::Obsolete)).await?;
-        let old = self.collect(|value| kind_of(&value.key).is_some() || value.key.slot() == PORTAL_SLOT).await?;
+        let old = self.scan_matching(|value| kind_of(&value.key).is_some() || value.key.slot() == PORTAL_SLOT).await?;
         let conversion = self.converter.convert(old, self.now)?;
         let mut values = conversion.values;
         values.retain(|value| is_converted(&value.key));
@@ -167,7 +167,7 @@ impl<'a> Upgrade<'a> {
         Ok(conversion.problems)
     }
 
-    async fn collect(&self, select: impl Fn(&StoredValue) -> bool) -> Result<Vec<StoredValue>, StoreError> {
+    async fn scan_matching(&self, select: impl Fn(&StoredValue) -> bool) -> Result<Vec<StoredValue>, StoreError> {
         let mut selected = Vec::new();
         let mut scan = self.store.scan(Scope::Everything, self.now).await?;
         while let Some(values) = scan.next().await? {
