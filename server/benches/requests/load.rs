@@ -19,8 +19,10 @@ use tokio::time::{Instant, sleep, sleep_until};
 pub type RequestSequence = Vec<Request<Bytes>>;
 
 /// A request extension that builds the request's body from that of the previous response in its sequence.
-#[derive(Clone, Copy)]
-pub struct BodyFromResponse(pub fn(&[u8]) -> Bytes);
+#[derive(Clone)]
+pub struct BodyFromResponse(pub Arc<BuildBody>);
+
+type BuildBody = dyn Fn(&[u8]) -> Bytes + Send + Sync;
 
 /// The number of connections at a fixed arrival rate. It stays below the usual limit of 1,024 file descriptors.
 const OPEN_LOOP_CONNECTIONS: u32 = 960;

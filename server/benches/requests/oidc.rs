@@ -1,5 +1,7 @@
 //! The requests of an OpenID Connect application: refreshing tokens and reading userinfo.
 
+use std::sync::Arc;
+
 use axum::body::Bytes;
 use http::Request;
 use http::header::{AUTHORIZATION, CONTENT_TYPE, HOST};
@@ -11,17 +13,20 @@ use crate::load::{BodyFromResponse, Connection, RequestSequence};
 use crate::sign_in::{FORM, User};
 
 const USERS_PER_ROUND: usize = 32;
-const REDIRECT_URI: &str = "https://wiki.example.org/callback";
+pub const REDIRECT_URI: &str = "https://wiki.example.org/callback";
+
+/// The PKCE example of RFC 7636, appendix B.
+const CODE_VERIFIER: &str = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
+const CODE_CHALLENGE: &str = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
 
 /// Returns for each user a chain of refresh requests. Each presents the token from the response before it, so that
 /// every request rotates the token and writes to the store.
 pub async fn refresh_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
     let (application, responses) = authorize_users(postern, mail, round).await;
-    let chain = |response: &Bytes| {
-        let mut next = application.token_request(Bytes::new());
-        next.extensions_mut().insert(BodyFromResponse(refresh_body));
-        [vec![application.token_request(refresh_body(response))], vec![next; 59]].concat()
-    };
+    let client_id = application.client_id.clone();
+    let mut next = application.token_request(Bytes::new());
+    next.extensions_mut().insert(BodyFromResponse(Arc::new(move |response: &[u8]| refresh_body(&client_id, response))));
+    let chain = |response: &Bytes| [vec![application.refresh_request(response)], vec![next.clone(); 59]].concat();
     responses.iter().map(chain).collect()
 }
 
@@ -30,9 +35,7 @@ pub async fn userinfo_requests(postern: &Process, mail: &SmtpServer, round: usiz
     let mut connection = Connection::open(postern.address).await;
     let mut sequences = Vec::new();
     for response in responses {
-        let request = Request::get("/oidc/userinfo").header(HOST, &application.portal_host);
-        let request = request.header(AUTHORIZATION, format!("Bearer {}", field(&response, "access_token")));
-        let request = request.body(Bytes::new()).expect("a request");
+        let request = application.userinfo_request(&response);
         assert_eq!(connection.send(request.clone()).await.status(), 200);
         sequences.push(vec![request; 500]);
     }
@@ -49,42 +52,69 @@ async fn authorize_users(postern: &Process, mail: &SmtpServer, round: usize) -> 
         user.sign_up(&mut connection).await;
     }
     let application = Application::register(postern, &format!("Wiki {round}"));
-    let client = format!("client_id={}&redirect_uri={REDIRECT_URI}", application.client_id);
-    let path = format!("/oidc/authorize?{client}&response_type=code&scope=openid+profile+email+groups+offline_access");
     for mut user in users {
-        let callback = url::Url::parse(&user.send(&mut connection, &path, None).await).expect("the redirect URI");
-        let (_, code) = callback.query_pairs().find(|(name, _)| name == "code").expect("a code");
-        let body = format!("grant_type=authorization_code&code={code}&redirect_uri={REDIRECT_URI}");
-        responses.push(connection.send(application.token_request(body.into())).await.into_body());
+        let callback = user.send(&mut connection, &application.authorization_path(), None).await;
+        responses.push(application.redeem(&mut connection, &callback).await);
     }
     (application, responses)
 }
 
-/// A confidential client that is registered in the store, with the default algorithm RS256.
-struct Application {
-    portal_host: String,
-    client_id: String,
-    authorization: String,
+/// A public client, whose refresh tokens rotate, with the default algorithm RS256.
+pub struct Application {
+    pub portal_host: String,
+    pub client_id: String,
 }
 
 impl Application {
     fn register(postern: &Process, name: &str) -> Self {
-        let mut command = postern.command(&["apps", "add", name, "--redirect-uri", REDIRECT_URI, "--json"]);
+        let mut command = postern.command(&["apps", "add", name, "--redirect-uri", REDIRECT_URI, "--public", "--json"]);
         let output = command.output().expect("the binary is built").stdout;
-        let [client_id, secret] = ["client_id", "client_secret"].map(|name| field(&output, name));
-        let credentials = data_encoding::BASE64.encode(format!("{client_id}:{secret}").as_bytes());
-        let portal_host = postern.origin().replace("http://", "");
-        Self { portal_host, client_id, authorization: format!("Basic {credentials}") }
+        Self { portal_host: postern.origin().replace("http://", ""), client_id: field(&output, "client_id") }
+    }
+
+    pub fn authorization_path(&self) -> String {
+        format!(
+            "/oidc/authorize?client_id={}&redirect_uri={REDIRECT_URI}&response_type=code\
+             &scope=openid+profile+email+groups+offline_access\
+             &code_challenge={CODE_CHALLENGE}&code_challenge_method=S256",
+            self.client_id
+        )
+    }
+
+    /// Redeems the code in the URL `callback`, and returns the token response.
+    pub async fn redeem(&self, connection: &mut Connection, callback: &str) -> Bytes {
+        let url = url::Url::parse(callback).unwrap_or_else(|_| panic!("not the redirect URI: {callback}"));
+        let code = url.query_pairs().find(|(name, _)| name == "code");
+        let (_, code) = code.unwrap_or_else(|| panic!("no code in {callback}"));
+        let body = format!(
+            "grant_type=authorization_code&client_id={}&code={code}&code_verifier={CODE_VERIFIER}\
+             &redirect_uri={REDIRECT_URI}",
+            self.client_id
+        );
+        let response = connection.send(self.token_request(body.into())).await;
+        assert_eq!(response.status(), 200, "{response:?}");
+        response.into_body()
+    }
+
+    pub fn refresh_request(&self, token_response: &[u8]) -> Request<Bytes> {
+        self.token_request(refresh_body(&self.client_id, token_response))
+    }
+
+    pub fn userinfo_request(&self, token_response: &[u8]) -> Request<Bytes> {
+        let request = Request::get("/oidc/userinfo").header(HOST, &self.portal_host);
+        let request = request.header(AUTHORIZATION, format!("Bearer {}", field(token_response, "access_token")));
+        request.body(Bytes::new()).expect("a request")
     }
 
     fn token_request(&self, body: Bytes) -> Request<Bytes> {
         let request = Request::post("/oidc/token").header(HOST, &self.portal_host).header(CONTENT_TYPE, FORM);
-        request.header(AUTHORIZATION, &self.authorization).body(body).expect("a request")
+        request.body(body).expect("a request")
     }
 }
 
-fn refresh_body(token_response: &[u8]) -> Bytes {
-    format!("grant_type=refresh_token&refresh_token={}", field(token_response, "refresh_token")).into()
+fn refresh_body(client_id: &str, token_response: &[u8]) -> Bytes {
+    let token = field(token_response, "refresh_token");
+    format!("grant_type=refresh_token&client_id={client_id}&refresh_token={token}").into()
 }
 
 fn field(json: &[u8], name: &str) -> String {
