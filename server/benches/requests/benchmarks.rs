@@ -17,7 +17,7 @@ use testkit::smtp::SmtpServer;
 
 use crate::floor::Cryptography;
 use crate::load::RequestSequence;
-use crate::oidc;
+use crate::{gate, oidc};
 
 /// One row of the results table.
 pub struct Benchmark {
@@ -141,14 +141,6 @@ pub const BENCHMARKS: &[Benchmark] = &[
     USERINFO,
 ];
 
-/// Settings that enable forward auth.
-const GATE_SETTINGS: [(&str, &str); 3] = [
-    ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
-    ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
-    ("POSTERN_GATE_RULES_FILE", "gate.toml"),
-];
-const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
-
 /// Failed attempts allowed before backoff starts.
 const FREE_ATTEMPTS: usize = 5;
 
@@ -162,10 +154,7 @@ impl Benchmark {
     /// Applies the settings that this benchmark needs. Call before starting the server.
     pub fn configure(&self, postern: &mut Process) {
         if matches!(self.scenario, Scenario::Gate) {
-            std::fs::write(postern.data_dir().join("gate.toml"), RULES).expect("written");
-            for (name, value) in GATE_SETTINGS {
-                postern.set(name, value);
-            }
+            gate::configure_with_rules(postern);
         }
     }
 
@@ -173,7 +162,7 @@ impl Benchmark {
     pub async fn prepare(&self, postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
         let (sessions, requests) = match self.scenario {
             Scenario::ClientWrongCode => return client_user_requests(postern, mail, round).await,
-            Scenario::Gate => return vec![vec![forward_auth_request(postern, mail, round).await; 500]; 32],
+            Scenario::Gate => return gate_requests(postern, mail, round).await,
             Scenario::Refresh => return oidc::refresh_requests(postern, mail, round).await,
             Scenario::Userinfo => return oidc::userinfo_requests(postern, mail, round).await,
             Scenario::WrongCode => (1_000, FREE_ATTEMPTS),
@@ -249,35 +238,10 @@ async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize
     sequences
 }
 
-/// Signs in and returns the forward-auth request that Caddy would send for this browser.
-async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize) -> Request<Bytes> {
-    const PATH: &str = "/api/v1/forward-auth";
-    let mut headers = vec![
-        ("x-forwarded-method", "GET".to_owned()),
-        ("x-forwarded-proto", "https".to_owned()),
-        ("x-forwarded-host", "wiki.example.org".to_owned()),
-        ("x-forwarded-uri", "/page?a=b".to_owned()),
-        ("accept", "text/html".to_owned()),
-    ];
-    let proxy = Browser::api_client(postern.address, "https://wiki.example.org");
-    let authorize = async |headers: &[(&str, String)]| {
-        let request = proxy.request(Method::GET, PATH);
-        proxy.clone().send(headers.iter().fold(request, |request, (name, value)| request.header(*name, value))).await
-    };
-    let mut browser = Browser::new(postern.address, GATE_SETTINGS[0].1);
-    let address = format!("ada-{round}@example.org");
-    let mut inbox = mail.inbox(&address);
-    let page = browser.open("/sign-in").await;
-    let page = browser.submit(&page, "/forms/sign-in/send", &[("address", &address)]).await;
-    browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await;
-    let redirect = authorize(&headers).await.location().expect("a location");
-    browser.open(redirect.strip_prefix(GATE_SETTINGS[0].1).expect("the portal")).await;
-    let cookie_name = "__Secure-postern-gate";
-    headers.push(("cookie", format!("{cookie_name}={}", browser.cookies[cookie_name])));
-    assert_eq!(authorize(&headers).await.status, 200);
-    let request = Request::get(PATH).header(HOST, "wiki.example.org");
-    let request = headers.into_iter().fold(request, |request, (name, value)| request.header(name, value));
-    request.body(Bytes::new()).expect("a request")
+/// Returns the forward-auth requests of a new account.
+async fn gate_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
+    let mut browser = gate::sign_in(postern, mail, &format!("ada-{round}@example.org")).await;
+    vec![vec![gate::forward_auth_request(postern, &mut browser).await; 500]; 32]
 }
 
 /// A simulated user. Users are spread over IP networks to avoid rate limits.

@@ -5,6 +5,8 @@
 
 mod benchmarks;
 mod floor;
+mod gate;
+mod growth;
 mod lists;
 mod load;
 mod oidc;
@@ -61,6 +63,18 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
     {
         let portal = Portal::start(StoreKind::Redis, 1, None).await;
         compare(&title, &portal, &WRONG_CODE, &vault, async |requests| vault::prepare(&vault, requests).await).await;
+    }
+    if is_selected("growth with history") {
+        print_headings("Request | New account | Old account | Ratio");
+        for store in STORES {
+            growth::measure_history(store).await;
+        }
+    }
+    if is_selected("growth with applications") {
+        print_headings(&format!("Request | 1 application | {} applications | Ratio", growth::STORED_APPLICATIONS));
+        for store in STORES {
+            growth::measure_applications(store).await;
+        }
     }
     if is_selected("sign-in") {
         measure_each_store("Complete sign-in", sign_in::measure).await;

@@ -40,6 +40,24 @@ pub struct Portal {
 impl Portal {
     /// `benchmark` may add settings.
     pub async fn start(store: StoreKind, instances: usize, benchmark: Option<&Benchmark>) -> Self {
+        let mut setup = Setup::new(store).await;
+        if let Some(benchmark) = benchmark {
+            benchmark.configure(&mut setup.process);
+        }
+        setup.start(instances).await
+    }
+}
+
+/// The settings, store and mail server of a portal that has not started yet.
+pub struct Setup {
+    store: StoreKind,
+    pub process: Process,
+    pub mail: SmtpServer,
+    redis: Vec<RedisServer>,
+}
+
+impl Setup {
+    pub async fn new(store: StoreKind) -> Self {
         let is_cluster = store == StoreKind::Cluster;
         let redis = if is_cluster { RedisServer::start_cluster_of_three().into() } else { vec![RedisServer::start()] };
         let redis_url = match store {
@@ -58,9 +76,11 @@ impl Portal {
             ("POSTERN_LIMITS_EMAILS_PER_HOUR", "1000000"),
         ]);
         process.set("POSTERN_PUBLIC_ORIGIN", &process.origin());
-        if let Some(benchmark) = benchmark {
-            benchmark.configure(&mut process);
-        }
+        Self { store, process, mail, redis }
+    }
+
+    pub async fn start(self, instances: usize) -> Portal {
+        let Self { store, process, mail, redis } = self;
         let mut server = Server::start(&mut process.command(&[]), process.address).await;
         for _ in 1..instances {
             let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
@@ -69,6 +89,6 @@ impl Portal {
         if store != StoreKind::Embedded {
             server.redis_pids = redis.iter().map(RedisServer::pid).collect();
         }
-        Self { server, process, mail, redis }
+        Portal { server, process, mail, redis }
     }
 }

@@ -1,0 +1,193 @@
+//! Shows whether requests get more expensive as an account ages, or as applications are added.
+
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::Bytes;
+use http::Request;
+use postern::app::{App, Platform};
+use postern::platform::SystemClock;
+use postern_core::port::Clock as _;
+use postern_core::testing::ManualClock;
+use testkit::browser::Browser;
+use testkit::process::Process;
+use testkit::smtp::SmtpBehavior;
+use testkit::wait::until;
+use tokio::net::TcpListener;
+
+use crate::load::{Connection, Measurement};
+use crate::oidc::{Application, REDIRECT_URI};
+use crate::portal::{Portal, Setup, StoreKind};
+use crate::{CONNECTIONS, ROUNDS, gate};
+
+pub const STORED_APPLICATIONS: usize = 500;
+
+const NEW_ACCOUNT: &str = "new@example.org";
+const OLD_ACCOUNT: &str = "old@example.org";
+const EARLIER_SIGN_INS: u32 = 50;
+/// Each earlier sign-in leaves a grant for each of these.
+const CLIENT_IDS: [&str; 2] = ["wiki", "chat"];
+/// Longer than the idle timeout of a session, and than the rate limits on emails and authorization codes.
+const SIGN_IN_INTERVAL: Duration = Duration::from_hours(2);
+const REFRESHES: u32 = 100;
+
+/// Prints rows that compare a new account with one that has timed-out sign-ins from many browsers, and their grants.
+pub async fn measure_history(store: StoreKind) {
+    let mut setup = Setup::new(store).await;
+    gate::configure_with_rules(&mut setup.process);
+    configure_applications(&mut setup.process);
+    let live_grants = write_history(&setup).await;
+    let backup_dir = setup.process.data_dir().join("backups");
+    if store == StoreKind::Embedded {
+        setup.process.set("POSTERN_BACKUP_DIR", &backup_dir.to_string_lossy());
+    }
+    let portal = setup.start(1).await;
+    let new = Account::sign_in(&portal, NEW_ACCOUNT).await;
+    let old = Account::sign_in(&portal, OLD_ACCOUNT).await;
+    let title = |request: &str| format!("{request}, {store}, {live_grants} grants");
+    compare_cpu(&title("GET /api/v1/forward-auth"), [(&portal, &new.gate), (&portal, &old.gate)]).await;
+    compare_cpu(&title("GET /oidc/userinfo"), [(&portal, &new.userinfo), (&portal, &old.userinfo)]).await;
+    if store == StoreKind::Embedded {
+        let new_kb = new.journal_kb_per_refresh(&portal, &backup_dir).await;
+        let old_kb = old.journal_kb_per_refresh(&portal, &backup_dir).await;
+        println!("| {} | {new_kb:.1} kB | {old_kb:.1} kB | {:.2} |", title("Journal per refresh"), old_kb / new_kb);
+    }
+}
+
+/// Prints a row that compares the gate with one stored application and with [`STORED_APPLICATIONS`].
+pub async fn measure_applications(store: StoreKind) {
+    let (one, request_to_one) = start_with_applications(store, 1).await;
+    let (many, request_to_many) = start_with_applications(store, STORED_APPLICATIONS).await;
+    let title = format!("GET /api/v1/forward-auth, {store}");
+    compare_cpu(&title, [(&one, &request_to_one), (&many, &request_to_many)]).await;
+}
+
+/// Repeats two requests in alternating rounds, and prints their CPU times and the ratio of the second to the first.
+async fn compare_cpu(title: &str, cases: [(&Portal, &Request<Bytes>); 2]) {
+    let mut results = [Vec::new(), Vec::new()];
+    for _ in 0..=ROUNDS {
+        for ((portal, request), rounds) in cases.into_iter().zip(&mut results) {
+            rounds.push(portal.server.run_load(vec![vec![request.clone(); 500]; CONNECTIONS], CONNECTIONS).await);
+            // The load generator also accepts 401.
+            assert_eq!(Connection::open(portal.process.address).await.send(request.clone()).await.status(), 200);
+        }
+    }
+    let [first, second] = results.map(|rounds| Measurement::median(&rounds[1..]).cpu);
+    println!("| {title} | {first:.0} µs | {second:.0} µs | {:.2} |", second / first);
+}
+
+/// Starts a portal with `count` stored applications. Returns it with a forward-auth request for the last one.
+async fn start_with_applications(store: StoreKind, count: usize) -> (Portal, Request<Bytes>) {
+    let mut setup = Setup::new(store).await;
+    gate::configure(&mut setup.process);
+    let portal = setup.start(1).await;
+    let postern = &portal.process;
+    // A sign-in shows that the server has started completely, which the commands need.
+    let mut browser = gate::sign_in(postern, &portal.mail, NEW_ACCOUNT).await;
+    let other_hosts = (1..count).map(|number| format!("app-{number}.example.org"));
+    for host in other_hosts.chain([gate::PROTECTED_HOST.to_owned()]) {
+        let mut command = postern.command(&["apps", "add", &host, "--host", &host, "--level", "1"]);
+        let output = command.output().expect("the binary is built");
+        assert!(output.status.success(), "{output:?}");
+    }
+    until("the gate knows the host", async || gate::check_without_cookie(postern).await.location().is_some()).await;
+    let request = gate::forward_auth_request(postern, &mut browser).await;
+    (portal, request)
+}
+
+fn configure_applications(postern: &mut Process) {
+    let table = |id: &str| {
+        format!(
+            "[[apps]]\nname = '{id}'\nclient_id = '{id}'\nredirect_uris = ['{REDIRECT_URI}']\npublic = true\nlevel = 1\n"
+        )
+    };
+    let path = postern.data_dir().join("postern.toml");
+    std::fs::write(&path, CLIENT_IDS.map(table).concat()).expect("written");
+    postern.set("POSTERN_CONFIG", &path.to_string_lossy());
+}
+
+fn application(client_id: &str) -> Application {
+    Application { portal_host: gate::PORTAL_HOST.to_owned(), client_id: client_id.to_owned() }
+}
+
+/// Makes the earlier sign-ins of the old account, and returns how many of their grants still work. The clock of a
+/// release binary cannot be set, so a portal in this process serves them.
+async fn write_history(Setup { process, mail, .. }: &Setup) -> usize {
+    // Fails only if it has been called before.
+    let _ = any_spawner::Executor::init_tokio();
+    // Advancing the clock ends the lease of an email that is being delivered, which is then sent again.
+    mail.set_behavior(SmtpBehavior::DiscardsDuplicates);
+    let clock = Arc::new(ManualClock::at(SystemClock.now() - SIGN_IN_INTERVAL * (EARLIER_SIGN_INS + 1)));
+    let platform = Platform { clock: clock.clone(), ..Platform::default() };
+    let app = Box::pin(App::open(&process.config(), platform)).await.expect("the portal opens");
+    let listener = TcpListener::bind(process.address).await.expect("a free port");
+    let shutdown = app.shutdown_token();
+    let server = tokio::spawn(async move { app.run(listener).await.expect("the portal runs") });
+
+    let mut connection = Connection::open(process.address).await;
+    let mut refreshes = Vec::new();
+    for _ in 0..EARLIER_SIGN_INS {
+        let mut browser = gate::sign_in(process, mail, OLD_ACCOUNT).await;
+        for application in CLIENT_IDS.map(application) {
+            let tokens = authorize(&application, &mut browser, &mut connection).await;
+            refreshes.push(application.refresh_request(&tokens));
+        }
+        clock.advance(SIGN_IN_INTERVAL);
+    }
+    let mut live_grants = 0;
+    for request in refreshes {
+        live_grants += usize::from(connection.send(request).await.status().is_success());
+    }
+    drop(connection);
+    shutdown.cancel();
+    server.await.expect("the portal stops");
+    live_grants
+}
+
+/// Signs a browser in to an application, and returns the token response.
+async fn authorize(application: &Application, browser: &mut Browser, connection: &mut Connection) -> Bytes {
+    let mut location = application.authorization_path();
+    while location.starts_with('/') {
+        location = browser.get(&location).await.location().expect("a redirect");
+    }
+    application.redeem(connection, &location).await
+}
+
+/// An account in a browser that has just signed in.
+struct Account {
+    gate: Request<Bytes>,
+    userinfo: Request<Bytes>,
+    application: Application,
+    token_response: Bytes,
+}
+
+impl Account {
+    async fn sign_in(Portal { process, mail, .. }: &Portal, address: &str) -> Self {
+        let mut browser = gate::sign_in(process, mail, address).await;
+        let gate = gate::forward_auth_request(process, &mut browser).await;
+        let application = application(CLIENT_IDS[0]);
+        let token_response = authorize(&application, &mut browser, &mut Connection::open(process.address).await).await;
+        Self { gate, userinfo: application.userinfo_request(&token_response), application, token_response }
+    }
+
+    /// Returns the mean of many refreshes, because a background thread writes the journal and may be one behind.
+    async fn journal_kb_per_refresh(self, portal: &Portal, backup_dir: &Path) -> f64 {
+        let mut connection = Connection::open(portal.process.address).await;
+        let mut token_response = self.token_response;
+        let bytes_before = journal_bytes(backup_dir);
+        for _ in 0..REFRESHES {
+            let response = connection.send(self.application.refresh_request(&token_response)).await;
+            assert_eq!(response.status(), 200, "{response:?}");
+            token_response = response.into_body();
+        }
+        let bytes = u32::try_from(journal_bytes(backup_dir) - bytes_before).expect("less than 4 GB");
+        f64::from(bytes) / f64::from(REFRESHES) / 1e3
+    }
+}
+
+fn journal_bytes(backup_dir: &Path) -> u64 {
+    let paths = std::fs::read_dir(backup_dir).expect("a directory").map(|entry| entry.expect("an entry").path());
+    let journals = paths.filter(|path| path.extension().is_some_and(|extension| extension == "journal"));
+    journals.map(|path| std::fs::metadata(path).expect("a file").len()).sum()
+}
