@@ -132,7 +132,14 @@ impl Services {
                 notes.clone(),
                 methods.into(),
             ),
-            accounts: Accounts::new(backend.clone(), users.clone(), repository.clone(), email_codes.clone(), deletion),
+            accounts: Accounts::new(
+                backend.clone(),
+                users.clone(),
+                repository.clone(),
+                email_codes.clone(),
+                deletion,
+                oidc.clone(),
+            ),
             reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), clients.clone()),
             demo: Demo::new(backend.clone(), repository.clone()),
             maintenance: Maintenance::new(

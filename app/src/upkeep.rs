@@ -64,12 +64,16 @@ impl Upkeep {
     }
 
     async fn follow_up(&self, follow_up: FollowUp) -> Result<()> {
-        let FollowUp { account, ends_grants, withdraws_invitations, restored_since } = follow_up;
+        let FollowUp { account, ends_grants, new_proofs, logs_out_everywhere, withdraws_invitations, restored_since } =
+            follow_up;
         if let Some(since) = restored_since {
             self.suspend_api_keys(account, since).await?;
         }
         if ends_grants {
-            self.provider.end_invalid_grants_of(account).await?;
+            self.provider.end_invalid_grants_of(account, &new_proofs).await?;
+        }
+        if logs_out_everywhere {
+            self.provider.log_out_everywhere(account).await?;
         }
         if withdraws_invitations {
             for invitee in self.people.invited_by(account).await? {

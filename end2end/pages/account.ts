@@ -3,7 +3,7 @@ import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { t } from "./i18n.ts";
 
-type Part = "Factors" | "Recovery codes" | "Sessions" | "App passwords" | "Activity" | "Your data";
+type Part = "Factors" | "Recovery codes" | "Devices" | "App passwords" | "Activity" | "Your data";
 
 export class Account extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -22,9 +22,9 @@ export class Account extends BasePage {
     return this.factors.filter({ has: this.page.getByRole("heading", { name: t(name), exact: true }) });
   }
 
-  /** The sessions of the account, the current one first. */
+  /** The devices of the account, the current one first. */
   get sessions() {
-    return this.part("Sessions").getByRole("listitem");
+    return this.part("Devices").getByRole("listitem");
   }
 
   get events() {
@@ -69,7 +69,7 @@ export class Account extends BasePage {
   }
 
   async endSession(nth: number) {
-    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: t(/^End session/) }).click());
+    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: t(/^Sign out/) }).click());
   }
 
   /** On a phone the button is in the menu. */

@@ -11,10 +11,10 @@ test("session ended from another browser gets 401 at its next request", { tag: "
   const { account } = visitor;
   await account.reload();
   await expect(account.sessions).toHaveCount(2);
-  await expect(account.sessions.first()).toContainText("this session");
+  await expect(account.sessions.first()).toContainText("this device");
   await expect(account.sessions.nth(1)).toContainText("Chrome on Linux");
   await account.endSession(1);
-  await account.expectMessage("The session has ended.", "Anyone using that browser has to sign in again.");
+  await account.expectMessage("The device is signed out.", "Anyone using it has to sign in again.");
   await expect(account.sessions).toHaveCount(1);
   await mail?.read(ADA, /: Sessions of your account were ended$/);
 

@@ -1,39 +1,86 @@
 //! Delivers back-channel logouts (OpenID Connect Back-Channel Logout 1.0 §2.5).
 
+use std::collections::HashMap;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::{StreamExt as _, stream};
 use http::StatusCode;
 use postern_app::oidc::{DeliveryFailure, Logout, LogoutQueue, Provider};
+use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use reqwest::Client;
 use reqwest::redirect::Policy;
-use tokio::sync::OnceCell;
+use tokio::sync::{OnceCell, OwnedSemaphorePermit, Semaphore};
 use tokio::time::{sleep, timeout};
 
 /// How often the queue is checked for retries, and for logouts that other processes have queued.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
-/// An application that does not respond occupies one of these for each of its logouts.
-const MAX_CONCURRENT_REQUESTS: usize = 16;
+const MAX_CONCURRENT_REQUESTS: usize = 128;
+/// An application that does not respond occupies no more than these.
+const MAX_REQUESTS_PER_APPLICATION: usize = 4;
+/// How long the queue waits for an application that has no free slot, before it counts as stalled.
+const SLOT_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Sends queued logouts until it is cancelled. One that is interrupted is sent again when its lease ends.
 pub async fn deliver(queue: LogoutQueue) {
     // Built on first use, because loading the system's certificates takes time and memory.
-    let client = OnceCell::new();
-    let due = stream::repeat(()).then(|()| next_due(&queue));
-    let deliveries = due.for_each_concurrent(MAX_CONCURRENT_REQUESTS, |logout| async {
-        let delivery = match send(&client, &logout).await {
-            Ok(status) if status.is_success() => Ok(()),
-            Ok(status) => Err(DeliveryFailure { reason: status.to_string(), is_permanent: is_permanent(status) }),
-            Err(error) => {
-                Err(DeliveryFailure { reason: format!("{:#}", anyhow::Error::from(error)), is_permanent: false })
+    let client = &OnceCell::new();
+    let queue = &queue;
+    let admitted = stream::unfold(Slots::default(), |mut slots| async move {
+        loop {
+            let logout = next_due(queue).await;
+            if let Some(slot) = slots.acquire(logout.client_id()).await {
+                return Some(((logout, slot), slots));
             }
-        };
-        best_effort("back-channel logout", queue.record_attempt(logout, delivery).await);
+            best_effort("back-channel logout", queue.postpone(logout).await);
+        }
+    });
+    let deliveries = admitted.for_each_concurrent(MAX_CONCURRENT_REQUESTS, |(logout, slot)| async move {
+        best_effort("back-channel logout", attempt(queue, client, logout).await);
+        drop(slot);
     });
     deliveries.await;
+}
+
+/// Limits the concurrent requests to each application, by client id.
+#[derive(Default)]
+struct Slots(HashMap<String, ApplicationSlots>);
+
+struct ApplicationSlots {
+    free: Arc<Semaphore>,
+    is_stalled: bool,
+}
+
+impl Slots {
+    /// Returns `None` if the application has no free slot. Waits for one unless the last call has waited in vain.
+    async fn acquire(&mut self, client_id: &str) -> Option<OwnedSemaphorePermit> {
+        self.0.retain(|_, slots| slots.free.available_permits() < MAX_REQUESTS_PER_APPLICATION);
+        let slots = self.0.entry(client_id.to_owned()).or_insert_with(|| ApplicationSlots {
+            free: Arc::new(Semaphore::new(MAX_REQUESTS_PER_APPLICATION)),
+            is_stalled: false,
+        });
+        let free = Arc::clone(&slots.free);
+        let slot = if slots.is_stalled {
+            free.try_acquire_owned().ok()
+        } else {
+            timeout(SLOT_TIMEOUT, free.acquire_owned()).await.ok().and_then(Result::ok)
+        };
+        slots.is_stalled = slot.is_none();
+        slot
+    }
+}
+
+async fn attempt(queue: &LogoutQueue, client: &OnceCell<Client>, logout: Logout) -> Result<(), InternalError> {
+    let token = queue.sign(&logout).await?;
+    let delivery = match send(client, &logout.uri, &token).await {
+        Ok(status) if status.is_success() => Ok(()),
+        Ok(status) => Err(DeliveryFailure { reason: status.to_string(), is_permanent: is_permanent(status) }),
+        Err(error) => Err(DeliveryFailure { reason: format!("{:#}", anyhow::Error::from(error)), is_permanent: false }),
+    };
+    queue.record_attempt(logout, delivery).await
 }
 
 /// An application answers 400 to a token that it does not accept (§2.8). Other errors may come from its proxy.
@@ -61,8 +108,8 @@ async fn next_due(queue: &LogoutQueue) -> Logout {
     }
 }
 
-async fn send(client: &OnceCell<Client>, logout: &Logout) -> reqwest::Result<StatusCode> {
+async fn send(client: &OnceCell<Client>, uri: &str, token: &str) -> reqwest::Result<StatusCode> {
     let build = async || Client::builder().no_proxy().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build();
-    let request = client.get_or_try_init(build).await?.post(&logout.uri).form(&[("logout_token", &logout.token)]);
+    let request = client.get_or_try_init(build).await?.post(uri).form(&[("logout_token", token)]);
     Ok(request.send().await?.status())
 }

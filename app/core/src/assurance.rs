@@ -7,8 +7,8 @@
 
 use crate::factor::{Unreadable, email_code, has_second_factor, is_second_factor, recovery_codes, security_key};
 use crate::model::{
-    AdminToken, ChangeNumber, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Issuer, Proof,
-    Refusal, SessionHandle, Timestamp, User,
+    AdminToken, ChangeNumber, DeviceHandle, FactorId, FactorKind, FactorRecord, FactorStrength, FormerAddress, Issuer,
+    Proof, Refusal, SessionHandle, Timestamp, User,
 };
 use crate::rules::level::Level;
 use crate::rules::step_up::{self, MAX_PROOF_AGE};
@@ -253,8 +253,8 @@ pub fn remove_as_owner(user: &mut User, id: FactorId, actor: SessionHandle) -> R
     Ok(())
 }
 
-/// Removes the selected factors and revokes the sessions (except `actor`), trusted browsers and app password levels
-/// that depend on them. The required assurance level is unchanged.
+/// Removes the selected factors and revokes the sessions (except `actor`), grants, trusted browsers and app password
+/// levels that depend on them. The required assurance level is unchanged.
 pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_strength(user);
     let credentials: Vec<_> = user.all_factors().filter(|factor| select(factor)).filter_map(credential_id).collect();
@@ -272,6 +272,7 @@ pub fn revoke_factors(user: &mut User, actor: Option<SessionHandle>, select: imp
         account.remember_removed_credential(credential);
     }
     account.trusted_browsers.clear();
+    account.trust_epoch += 1;
     for level in account.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {
         *level = max_level.min(*level);
     }
@@ -297,6 +298,14 @@ pub fn revoke_access(user: &mut User, actor: Option<SessionHandle>) {
         account.trusted_browsers.clear();
         account.app_passwords.clear();
         account.revoke_admin_tokens();
+    }
+}
+
+/// Signs a device out from elsewhere: it may be lost, so it is no longer trusted either.
+pub fn revoke_device(user: &mut User, device: DeviceHandle) {
+    user.sign_out_device(device);
+    if let Some(account) = &mut user.account {
+        account.trusted_browsers.remove_device(device);
     }
 }
 

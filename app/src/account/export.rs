@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::service::Accounts;
 use crate::email::AccountChange;
+use crate::oidc::DeviceView;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
@@ -21,7 +22,7 @@ pub struct Export {
     pub created_at: String,
     pub groups: Vec<GroupName>,
     pub factors: Vec<ExportedFactor>,
-    pub sessions: Vec<ExportedSession>,
+    pub devices: Vec<DeviceView>,
     pub app_passwords: Vec<ExportedAppPassword>,
     pub activity: Vec<ExportedEvent>,
 }
@@ -32,14 +33,6 @@ pub struct ExportedFactor {
     pub name: String,
     pub added_at: String,
     pub last_used_at: Option<String>,
-}
-
-#[derive(Clone, Debug, Serialize)]
-pub struct ExportedSession {
-    pub browser: String,
-    pub network: String,
-    pub begun_at: String,
-    pub last_seen_at: String,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -97,12 +90,7 @@ impl Accounts {
             added_at: factor.added_at.rfc3339(),
             last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
         });
-        let sessions = state.sessions().into_iter().map(|(_, origin)| ExportedSession {
-            browser: origin.browser.to_string(),
-            network: origin.network.clone(),
-            begun_at: origin.at.rfc3339(),
-            last_seen_at: origin.seen_at.rfc3339(),
-        });
+        let devices = self.devices(&state).await?;
         let activity = self.activity(context).await?.into_iter().map(|event| ExportedEvent {
             at: event.at.rfc3339(),
             what: event.kind,
@@ -117,7 +105,7 @@ impl Accounts {
             created_at: created_at.rfc3339(),
             groups: groups.clone(),
             factors: factors.collect(),
-            sessions: sessions.collect(),
+            devices: devices.into_iter().map(DeviceView::from).collect(),
             app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
             activity: activity.collect(),
         })

@@ -2,12 +2,12 @@
 
 use super::service::Accounts;
 use crate::email::AccountChange;
-use crate::users::{AuthEvent, SessionState, SignedIn, address_of, log_result, session_origin};
+use crate::users::{AuthEvent, SessionState, SignInDevice, SignedIn, address_of, log_result, session_origin};
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, DeviceId, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
+    Account, EmailAddress, FactorId, FactorRecord, Refusal, SessionContext, SessionEntry, Timestamp, User,
 };
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
@@ -52,7 +52,7 @@ impl Accounts {
         }
         let id = context.session.user;
         let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id);
+        let device = self.users.new_device(id, &User::default(), &context.browser);
         let mut tx = self.backend.begin();
         let address = loop {
             let mut edit = self.users.edit_own(&mut tx, context).await?;
@@ -95,7 +95,7 @@ fn convert_to_account(
     user: &mut User,
     mut account: Account,
     signed_in_context: &SessionContext,
-    device: DeviceId,
+    device: SignInDevice,
     selected: &[FactorId],
     now: Timestamp,
 ) {
@@ -107,8 +107,8 @@ fn convert_to_account(
         user.remove(id, Some(handle));
     }
     let proofs = user.proofs(handle).to_vec();
-    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context)) });
-    account.renew_device(&signed_in_context.browser.devices, device);
+    user.add_session(SessionEntry { handle, proofs, origin: Some(session_origin(signed_in_context, device.handle)) });
+    account.renew_device(&signed_in_context.browser.devices, device.id);
     user.account = Some(account);
     assurance::record_addition(user, selected, now);
 }

@@ -7,17 +7,18 @@ use crate::audit::Action;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
+use crate::oidc::{Device, Provider};
 use crate::users::{
     ActivityLog, AuthEvent, SessionState, UserRepository, Users, address_of, checked_display_name, has_address, log,
     log_result, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
-use postern_core::engine::Result;
+use postern_core::engine::{InternalError, Result};
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::security_key;
 use postern_core::model::{
-    AppPasswordId, Code, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext, SessionHandle,
-    Timestamp, TrustedBrowser, User,
+    AppPasswordId, Code, DeviceHandle, EmailAddress, Event, FactorId, Language, Proof, Refusal, SessionContext,
+    SessionHandle, Timestamp, TrustedBrowser, User,
 };
 
 /// Lets owners create and manage their accounts.
@@ -29,6 +30,7 @@ pub struct Accounts {
     pub(super) repository: UserRepository,
     pub(super) activity: ActivityLog,
     deletion: AccountDeletion,
+    provider: Provider,
 }
 
 impl Accounts {
@@ -38,8 +40,17 @@ impl Accounts {
         repository: UserRepository,
         email_codes: EmailCodes,
         deletion: AccountDeletion,
+        provider: Provider,
     ) -> Self {
-        Self { activity: ActivityLog::new(Arc::clone(&backend)), backend, users, repository, email_codes, deletion }
+        Self {
+            activity: ActivityLog::new(Arc::clone(&backend)),
+            backend,
+            users,
+            repository,
+            email_codes,
+            deletion,
+            provider,
+        }
     }
 
     /// Returns the user's activity log, newest first.
@@ -52,12 +63,30 @@ impl Accounts {
         Ok(self.activity.list(context.session.user, now).await?)
     }
 
-    /// Ends one other session of the account.
+    /// Returns the browsers and programs that are signed in to the account, most recently used first.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn devices(&self, state: &SessionState) -> Result<Vec<Device>> {
+        Ok(self.provider.devices(state.session.user, state.user()).await?)
+    }
+
+    /// Ends the session and the grants of another device, and its trust. Does nothing if it is not signed in.
     ///
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
-    pub async fn end_session(&self, context: &SessionContext, other: SessionHandle) -> Result<()> {
-        self.end_sessions(context, |handle| handle == other, false).await
+    pub async fn sign_out_device(&self, context: &SessionContext, device: DeviceHandle) -> Result<()> {
+        let is_signed_in = self.users.is_signed_in_on(context.session.user, device).await?;
+        self.users
+            .update(context, |user, effects| {
+                self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
+                if !is_signed_in || user.session(context.session.handle).is_some_and(|own| own.is_on(device)) {
+                    return Ok(());
+                }
+                assurance::revoke_device(user, device);
+                effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
+            })
+            .await
     }
 
     /// Ends the account's other sessions and pending sign-ins. Also forgets all other known browsers, so their next
@@ -66,41 +95,36 @@ impl Accounts {
     /// # Errors
     /// Fails if the current session has ended or needs a step-up.
     pub async fn end_other_sessions(&self, context: &SessionContext) -> Result<()> {
-        self.end_sessions(context, |_| true, true).await?;
-        // A new session id also locks out whoever has a copy of this session's cookie.
-        context.rotation.request();
-        Ok(())
-    }
-
-    async fn end_sessions(
-        &self,
-        context: &SessionContext,
-        should_end: impl Fn(SessionHandle) -> bool,
-        all: bool,
-    ) -> Result<()> {
         let current = context.session.handle;
+        let state = self.users.load_session_state(context).await?;
+        // A corrupt list of grants must not keep the owner from ending them.
+        let devices = self.provider.devices(state.session.user, state.user()).await;
+        let devices = InternalError::skip_unreadable(devices.map(Some))?.unwrap_or_default();
+        let has_other_devices = devices.iter().any(|device| Some(device.handle) != state.device());
+        let has_grants = devices.iter().any(|device| !device.applications.is_empty());
         self.users
             .update(context, |user, effects| {
                 self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
-                let ends_tokens = all && !user.admin_tokens().is_empty();
-                if let Some(account) = user.account.as_mut().filter(|_| all) {
+                let ends_others = has_other_devices || user.sessions.len() > 1 || !user.admin_tokens().is_empty();
+                if let Some(account) = &mut user.account {
                     account.forget_devices_except(&context.browser.devices);
                     account.end_sign_ins();
                     account.revoke_admin_tokens();
                 }
-                let before = user.sessions.len();
-                user.sessions.retain(|session| session.handle == current || !should_end(session.handle));
-                if user.sessions.len() == before && !ends_tokens {
-                    // No other session was left, but the grants of this one have ended.
-                    let has_grants = user.session_origin(current).is_some_and(|origin| origin.grants_until.is_some());
-                    effects.audit.extend(
-                        (all && has_grants).then(|| self.users.session_event(Action::SessionsEnded, user, context)),
-                    );
-                    return Ok(());
+                user.sessions.retain(|session| session.handle == current);
+                if ends_others {
+                    return effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded);
                 }
-                effects.record(user, context, &EMAIL, &AccountChange::SessionsEnded)
+                // No other device was left, but the grants of this one have ended.
+                effects
+                    .audit
+                    .extend(has_grants.then(|| self.users.session_event(Action::SessionsEnded, user, context)));
+                Ok(())
             })
-            .await
+            .await?;
+        // A new session id also locks out whoever has a copy of this session's cookie.
+        context.rotation.request();
+        Ok(())
     }
 
     async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {

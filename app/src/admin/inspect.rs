@@ -126,6 +126,7 @@ impl AdminService {
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
         let factors = factors.collect::<Result<_, InternalError>>()?;
         let activity = self.activity.list(found.id, now).await?;
+        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
         let history = user.account.iter().flat_map(Account::address_history);
         Ok(AccountView {
             id: summary.id,
@@ -142,6 +143,7 @@ impl AdminService {
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
             sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
+            devices: devices.unwrap_or_default().into_iter().map(Into::into).collect(),
             app_passwords: summary.app_passwords,
             admin_tokens: assurance::valid_admin_tokens(user, now).map(Into::into).collect(),
             older_events: activity.len().saturating_sub(MAX_EVENTS),
@@ -269,7 +271,7 @@ fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
 
 fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
     let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
-    let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_listed(origin, now)).collect();
+    let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
     listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     listed
 }

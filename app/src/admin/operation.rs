@@ -18,6 +18,7 @@ use super::views::IssuedRecoveryLink;
 pub enum OperationKind {
     Unblock,
     EndSessions,
+    SignOutDevice,
     ResetFactors,
     RemoveFactor,
     ApproveKey,
@@ -38,8 +39,9 @@ pub enum OperationKind {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct AccountOperation {
     pub action: OperationKind,
-    /// The factor id for `remove-factor`, the fingerprint for `approve-key`, the serial number for `assign-token`, the
-    /// new name or address, the group, or the role: `administrator`, `help-desk` or `auditor`.
+    /// The factor id for `remove-factor`, the device id for `sign-out-device`, the fingerprint for `approve-key`, the
+    /// serial number for `assign-token`, the new name or address, the group, or the role: `administrator`, `help-desk`
+    /// or `auditor`.
     #[schema(example = "staff")]
     pub value: Option<String>,
     /// For `grant-role`: the fingerprint of the key to confirm for the role.
@@ -65,6 +67,7 @@ impl AdminService {
             OperationKind::RecoveryLink => return self.issue_recovery_link(account).await.map(Some),
             OperationKind::Unblock => self.unblock(account).await,
             OperationKind::EndSessions => self.end_all_sessions(account).await,
+            OperationKind::SignOutDevice => self.sign_out_device(account, parse(value, "device")?).await,
             OperationKind::ResetFactors => self.reset_factors(account).await,
             OperationKind::RemoveFactor => self.remove_factor(account, parse(value, "factor")?).await,
             OperationKind::ApproveKey => self.approve_key(account, value).await,

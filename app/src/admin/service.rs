@@ -26,8 +26,8 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, EmailAddress, EventSource, FactorId, GroupName, PendingInvitation, Permission, RecoveryLink, Refusal,
-    Secret, User, UserId,
+    Account, DeviceHandle, EmailAddress, EventSource, FactorId, GroupName, PendingInvitation, Permission, RecoveryLink,
+    Refusal, Secret, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
@@ -261,6 +261,23 @@ impl AdminService {
             account.end_sign_ins();
             account.trusted_browsers.clear();
             account.revoke_admin_tokens();
+            Ok(self.notified_change(AccountChange::SessionsEnded))
+        })
+        .await
+    }
+
+    /// Ends the session and the grants of one device, and its trust.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::apply`]. A device that is not signed in is an invalid value.
+    pub async fn sign_out_device(&self, account: AccountRef<'_>, device: DeviceHandle) -> Result<()> {
+        let id = self.find_target(SupportAccounts, account).await?.id;
+        if !self.users.is_signed_in_on(id, device).await? {
+            return Err(AdminRefusal::invalid("device").into());
+        }
+        self.update_account(id, |UserEdit { user, .. }| {
+            assurance::revoke_device(user, device);
             Ok(self.notified_change(AccountChange::SessionsEnded))
         })
         .await

@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 use crate::gate::ApplicationVerdict;
 use crate::hardware_tokens::InventoryRecord;
 use crate::import::FileProblem;
+use crate::oidc::DeviceView;
 use crate::users::address_of;
 use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User};
 
@@ -125,6 +126,8 @@ pub struct AccountView {
     pub unconfirmed_tokens: Vec<String>,
     /// Active sessions, most recently used first.
     pub sessions: Vec<SessionView>,
+    /// The browsers and programs that have a session or tokens, most recently used first.
+    pub devices: Vec<DeviceView>,
     /// The number of app passwords.
     pub app_passwords: usize,
     /// The account's tokens for the admin API that work, oldest first.

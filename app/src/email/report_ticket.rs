@@ -53,7 +53,7 @@ impl ReportTicket {
             .any(|factor| factor.confirmed_at.is_some() && assurance::strength(factor) > FactorStrength::Mail);
         let sessions = user.sessions.iter().filter_map(|session| session.origin.as_ref());
         Ok(ReportEffects {
-            sessions_ended: sessions.filter(|origin| timeouts.is_listed(origin, now)).count(),
+            sessions_ended: sessions.filter(|origin| timeouts.is_live(origin, now)).count(),
             suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
             app_passwords: account.app_passwords.len(),
             admin_tokens: assurance::valid_admin_tokens(user, now).count(),

@@ -375,7 +375,7 @@ impl Restorer {
                 *expires_at = expires_at.filter(|_| user.account.is_none());
                 user.sessions.clear();
                 if let Some(account) = &mut user.account {
-                    account.end_sign_ins();
+                    account.end_sign_ins_after_restore(self.now);
                 }
                 if is_stale {
                     self.invalidate_stale_credentials(&mut user)?;

@@ -194,6 +194,12 @@ impl Application {
         self.secret_hash == Some(Hash::of(secret))
     }
 
+    /// Returns how long a refresh token works after its last use.
+    #[expect(clippy::unused_self, reason = "the same for all applications")]
+    pub(super) const fn refresh_lifetime(&self) -> Duration {
+        Duration::from_hours(30 * 24)
+    }
+
     /// Returns the name under which the audit log lists the application.
     pub(crate) fn audit_name(&self) -> String {
         self.settings.name.to_lowercase()

@@ -1,9 +1,12 @@
 //! Decides authorization requests, by the same check as the gate's rules.
 
 use std::sync::Arc;
+use std::time::Duration;
 
+use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret, SessionContext, Timestamp};
+use postern_core::port::{Count, Expect, Window};
 use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
@@ -12,13 +15,29 @@ use super::claims::{Authentication, Scope};
 use super::error::ErrorCode::{InvalidClient, InvalidRequest};
 use super::error::Result;
 use super::grant::{CODE_LIFETIME, Code, Grant};
+use super::grants::Grants;
 use super::provider::Provider;
-use super::request::{AuthorizationRequest, Callback, Parameters};
+use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
+use super::tables;
 use super::token::{Token, TokenKind};
 use crate::audit::{Action, AuditEvent};
 use crate::gate::{self, GateRefusal, PassState, check_session};
 use crate::ui::PendingId;
 use crate::users::SessionState;
+
+/// How many authorization codes an account gets. Any site can make a browser ask for one, and each is a write.
+const CODES_PER_ACCOUNT: Window = Window { limit: 100, span: Duration::from_mins(5) };
+
+/// The answer to an authorization request whose session meets all requirements.
+#[derive(Debug)]
+pub enum Authorization {
+    Code(Secret<String>),
+    /// The request comes from a native program, and is not [confirmed](AuthorizationRequest::confirm).
+    NeedsConfirmation,
+    RateLimited {
+        until: Timestamp,
+    },
+}
 
 impl Provider {
     /// Returns the application of an authorization request, and where its response goes.
@@ -46,7 +65,7 @@ impl Provider {
         application: &Application,
         callback: &Callback,
     ) -> Result<AuthorizationRequest> {
-        let mut request = AuthorizationRequest::parse(parameters, application, callback)?;
+        let mut request = AuthorizationRequest::parse(parameters, application, callback, self.issuer())?;
         if let Some(token) = parameters.optional("id_token_hint")? {
             let hint = self.read_hint(token).await?.filter(|hint| hint.aud == application.client_id);
             request.subject = Some(hint.ok_or_else(|| InvalidRequest.because("id_token_hint is invalid"))?.sub);
@@ -66,59 +85,95 @@ impl Provider {
         application: &Application,
         request: &AuthorizationRequest,
         requested_at: Timestamp,
-    ) -> gate::Result<Secret<String>> {
+    ) -> gate::Result<Authorization> {
         let signed_out =
             |error: postern_core::engine::UseCaseError| error.map_refusal(|_| GateRefusal::SignIn(PassState::Invalid));
-        let authentication = authenticate(state, &application.settings.requirement, request, requested_at)?;
+        let user = state.user();
+        let session = &context.session;
+        let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
+            return Err(GateRefusal::SignIn(PassState::Invalid).into());
+        };
+        let mut requirement = application.settings.requirement.clone();
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
-        scopes.retain(|scope| *scope != Scope::OfflineAccess || application.settings.requirement.max_age.is_none());
+        scopes.retain(|scope| *scope != Scope::OfflineAccess || requirement.max_age.is_none());
+        // A program's grant survives the browser's sign-out, so a stolen session must not be enough to get one.
+        let is_program = request.is_native() && scopes.contains(&Scope::OfflineAccess);
+        if is_program {
+            requirement.max_age = Some(MAX_PROOF_AGE);
+        }
+        let mut authentication = authenticate(state, &requirement, request, requested_at)?;
+        if is_program {
+            let fresh = assurance::fresh_strength(user, session.handle, state.now).unwrap_or_default();
+            authentication.level = authentication.level.limited_to(fresh);
+        }
+        if request.confirmation == Confirmation::Needed {
+            return Ok(Authorization::NeedsConfirmation);
+        }
+        let window = tables::authorizations(session.user);
+        let count = self.backend.store.count(&window, &CODES_PER_ACCOUNT, state.now).await;
+        if let Count::Over(until) = count.map_err(InternalError::from)? {
+            return Ok(Authorization::RateLimited { until });
+        }
+        if !account.has_grants || !origin.opened.contains(&application.audit_name()) {
+            self.record_first_access(context, application).await.map_err(signed_out)?;
+        }
         let entropy = &*self.backend.entropy;
-        let session = &context.session;
         let secret = Secret::new(entropy.id::<[u8; 16]>());
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
-        let redirect_uri = request.redirect_uri;
-        let challenge = request.challenge;
         let grant = Grant {
             id: code.grant,
             client_id: application.client_id.clone(),
+            browser: origin.device,
+            browser_name: origin.browser.clone(),
+            network: context.network.to_string(),
+            is_program,
             session: session.handle,
-            session_started_at: state.user().session_origin(session.handle).map_or(state.now, |origin| origin.at),
-            epoch: state.user().sign_in_epoch().unwrap_or_default(),
+            session_started_at: origin.at,
+            epoch: account.sign_in_epoch,
+            trust_epoch: origin.is_remembered.then_some(account.trust_epoch),
             authentication,
+            scopes,
             nonce: request.nonce.clone(),
             pending_id: request.pending_id,
-            code: Code { hash: code.hash(), redirect_uri, challenge, expires_at: state.now + CODE_LIFETIME },
+            code: Code { hash: code.hash(), redirect_uri: request.redirect_uri, challenge: request.challenge },
             last_exchange: None,
             access_tokens: Vec::new(),
             refresh_token: None,
-            expires_at: state.now + Grant::lifetime(application, &scopes),
-            scopes,
+            expires_at: state.now + CODE_LIFETIME,
         };
-        self.record_grant(context, application, grant.expires_at).await.map_err(signed_out)?;
-        self.grants.update(session.user, |grants| grants.push(grant.clone())).await?;
-        Ok(code.to_text(&self.backend.lookup))
+        let mut tx = self.backend.begin();
+        Grants::put(&mut tx, session.user, &grant, Expect::Anything)?;
+        // Without a condition there is no conflict.
+        tx.commit().await?;
+        Ok(Authorization::Code(code.to_text(&self.backend.lookup)))
     }
 
     /// Returns whether the application has redeemed a code for a pending request of the account that is signed in.
-    pub(super) async fn is_completed(&self, context: &SessionContext, id: PendingId) -> Result<bool, InternalError> {
-        let Some((_, grants)) = self.grants.load(context.session.user).await? else { return Ok(false) };
-        Ok(grants.iter().any(|grant| grant.pending_id == Some(id) && grant.is_redeemed()))
-    }
-
-    /// Keeps the session listed until the grant expires, and audits its first access to the application.
-    async fn record_grant(
+    pub(super) async fn is_completed(
         &self,
         context: &SessionContext,
         application: &Application,
-        expires_at: Timestamp,
+        id: PendingId,
+    ) -> Result<bool, InternalError> {
+        let grants = self.grants.list(context.session.user, Some(&application.client_id)).await?;
+        Ok(grants.iter().any(|grant| grant.pending_id == Some(id)))
+    }
+
+    /// Notes that the account has grants, and audits the session's first access to the application.
+    async fn record_first_access(
+        &self,
+        context: &SessionContext,
+        application: &Application,
     ) -> postern_core::engine::Result<()> {
+        let name = application.audit_name();
         let recorded = self.users.update(context, |user, effects| {
-            let Some(origin) = user.session_origin_mut(context.session.handle) else { return Ok(()) };
-            origin.grants_until = origin.grants_until.max(Some(expires_at));
-            if origin.opened.insert(&application.audit_name()) {
+            if let Some(account) = &mut user.account {
+                account.has_grants = true;
+            }
+            if user.opened_applications(context.session.handle).is_some_and(|opened| opened.insert(&name)) {
                 let event = self.users.session_event(Action::ApplicationOpened, user, context);
-                effects.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
+                effects.audit.push(AuditEvent { application: Some(name.clone()), ..event });
             }
             Ok(())
         });

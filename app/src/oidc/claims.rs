@@ -79,7 +79,7 @@ pub(super) fn about(id: UserId, user: &User, scopes: &Scopes) -> Result<Claims, 
 /// How a session was authenticated when an application was granted access. A refresh does not change it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Authentication {
-    /// The level of the session.
+    /// The level of the session, or for a program that of its fresh proof.
     pub level: Level,
     /// The level that `acr` names, which the session meets.
     pub reported_level: u8,
@@ -87,7 +87,7 @@ pub(super) struct Authentication {
     pub at: Timestamp,
     /// `amr` (RFC 8176 §2).
     pub methods: BTreeSet<String>,
-    /// The factors that the session has verified.
+    /// The factors that the session has verified, also after the grant. Removing one of them ends the grant.
     pub factors: Vec<FactorId>,
 }
 

@@ -9,6 +9,7 @@ use serde_json::json;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ErrorCode {
     AccessDenied,
+    ConsentRequired,
     InteractionRequired,
     InvalidClient,
     InvalidGrant,
@@ -28,6 +29,7 @@ impl ErrorCode {
     pub const fn name(self) -> &'static str {
         match self {
             Self::AccessDenied => "access_denied",
+            Self::ConsentRequired => "consent_required",
             Self::InteractionRequired => "interaction_required",
             Self::InvalidClient => "invalid_client",
             Self::InvalidGrant => "invalid_grant",

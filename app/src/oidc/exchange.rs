@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use percent_encoding::percent_decode_str;
-use postern_core::engine::Transaction;
 use postern_core::model::{Network, Secret, Timestamp, User};
+use postern_core::port::Expect;
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -17,15 +17,21 @@ use super::error::ErrorCode::{
 };
 use super::error::{OAuthError, Result};
 use super::grant::{AccessToken, Exchange, Grant, REFRESH_GRACE, TOKEN_LIFETIME};
-use super::grants::Grants;
+use super::grants::{Grants, LoadedGrant};
 use super::keys::{JwtType, KeyRing};
 use super::provider::Provider;
 use super::request::Parameters;
 use super::token::{Hash, Token, TokenKind};
 use crate::audit::{Action, Actor, AuditEvent};
+use crate::users;
 
 /// The lengths of a PKCE verifier (RFC 7636 §4.1).
 const VERIFIER_LEN: std::ops::RangeInclusive<usize> = 43..=128;
+
+/// How many access tokens of a grant work at once. The instances of a confidential client may each have their own.
+const MAX_ACCESS_TOKENS: usize = 10;
+/// The same for a public client: the newest and its predecessor, which requests in flight may still carry.
+const MAX_PUBLIC_ACCESS_TOKENS: usize = 2;
 
 /// How a request authenticates its client.
 #[derive(Clone, Copy, Debug)]
@@ -59,6 +65,8 @@ enum Presented {
 /// What a request does to its grant.
 enum Decision {
     Issue(Scopes),
+    /// The response to the last refresh was lost, or stolen. Its tokens become void, and new ones are issued.
+    Replace(Scopes),
     /// The last refresh is repeated, and gets the same tokens.
     Repeat,
     /// Two parties have the token, so the grant is revoked (RFC 6749 §4.1.2, RFC 9700 §4.14.2).
@@ -92,7 +100,6 @@ impl Presented {
         now: Timestamp,
     ) -> Result<Decision, OAuthError> {
         let refuse = |description: &str| Err(InvalidGrant.because(description));
-        let is_repeated = |last: Exchange| last.presented == hash && now < last.at + REFRESH_GRACE;
         match self {
             Self::Code { .. } if hash != grant.code.hash => refuse("the code is invalid"),
             Self::Code { redirect_uri, .. } if *redirect_uri != grant.code.redirect_uri => {
@@ -104,18 +111,34 @@ impl Presented {
             Self::Code { .. } if grant.is_redeemed() => Ok(Decision::Replay),
             Self::Code { .. } => Ok(Decision::Issue(grant.scopes.clone())),
             Self::RefreshToken { .. } if grant.refresh_token.is_none() => refuse("the refresh token is revoked"),
+            Self::RefreshToken { .. } if !grant.can_refresh(application, now) => refuse("the refresh token is expired"),
             Self::RefreshToken { .. } if application.settings.requirement.max_age.is_some() => {
                 refuse("the application requires a fresh factor")
             }
             Self::RefreshToken { scopes: Some(scopes) } if !scopes.is_subset(&grant.scopes) => {
                 Err(InvalidScope.because("scope exceeds what was granted"))
             }
-            Self::RefreshToken { scopes } if grant.refresh_token == Some(hash) => {
-                Ok(Decision::Issue(scopes.clone().unwrap_or_else(|| grant.scopes.clone())))
+            Self::RefreshToken { scopes } => {
+                let scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
+                Ok(decide_refresh(hash, scopes, grant, application.is_public(), now))
             }
-            Self::RefreshToken { .. } if grant.last_exchange.is_some_and(is_repeated) => Ok(Decision::Repeat),
-            Self::RefreshToken { .. } => Ok(Decision::Replay),
         }
+    }
+}
+
+/// Only the refresh tokens of public clients rotate. One can be presented again until its successor is used.
+fn decide_refresh(hash: Hash, scopes: Scopes, grant: &Grant, rotates: bool, now: Timestamp) -> Decision {
+    let last = grant.last_exchange.filter(|last| last.presented == hash);
+    let is_recent = last.is_some_and(|last| now < last.at + REFRESH_GRACE);
+    if grant.refresh_token == Some(hash) {
+        let newest = grant.access_tokens.first().filter(|it| last.is_some_and(|last| last.access_token == it.hash));
+        let is_same = is_recent && newest.is_some_and(|token| token.scopes == scopes);
+        return if is_same && !rotates { Decision::Repeat } else { Decision::Issue(scopes) };
+    }
+    match last {
+        Some(_) if rotates && is_recent => Decision::Repeat,
+        Some(_) if rotates => Decision::Replace(scopes),
+        _ => Decision::Replay,
     }
 }
 
@@ -135,26 +158,41 @@ impl Provider {
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
         // Loaded first, so that a failure uses nothing up.
         let keys = self.keys.load().await?;
-        let now = self.backend.now();
-        let mut tx = Transaction::new(&self.backend.records, now);
+        let mut tx = self.backend.begin();
+        let now = tx.now;
         loop {
-            let mut grants = Grants::get(&mut tx, token.user).await?;
-            let user = self.repository.load_or_default(token.user, now).await?;
-            let index =
-                grants.iter().position(|grant| grant.id == token.grant && grant.client_id == application.client_id);
-            let index = index.filter(|index| grants[*index].is_valid(&user, application, &self.backend.settings, now));
-            let index = index.ok_or_else(invalid)?;
-            let mut grant = grants[index].clone();
+            let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
+            let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
+            let is_valid = stored.client_id == application.client_id
+                && stored.is_valid(&user, application, &self.backend.settings, now)
+                && (stored.is_redeemed() || stored.has_session(&user));
+            if !is_valid {
+                return Err(invalid().into());
+            }
+            let mut grant = Grant::clone(&stored);
             let decision = presented.decide(token.hash(), &grant, application, now)?;
             let is_replay = matches!(decision, Decision::Replay);
             match decision {
-                Decision::Issue(scopes) => self.replace_tokens(&mut grant, &token, scopes, now),
+                Decision::Issue(scopes) => self.add_tokens(&mut grant, application, &token, scopes, now),
+                Decision::Replace(scopes) => {
+                    let void = stored.last_exchange.map(|last| last.access_token);
+                    grant.access_tokens.retain(|token| Some(token.hash) != void);
+                    self.add_tokens(&mut grant, application, &token, scopes, now);
+                }
                 Decision::Repeat => {}
                 Decision::Replay => grant.revoke_tokens(),
             }
-            if grant != grants[index] {
-                grants[index].clone_from(&grant);
-                self.grants.put(&mut tx, token.user, grants).await?;
+            if !stored.is_redeemed() {
+                // A sign-out or a new proof thus either comes first, or finds the grant in the index.
+                tx.expect(&users::tables::user(token.user), Expect::Revision(user_revision));
+                grant.add_factors(user.proofs(grant.session).iter().map(|proof| proof.factor));
+                self.grants.register(&mut tx, token.user, &grant).await?;
+            }
+            if grant != *stored {
+                if grant.is_program {
+                    grant.network = client.network.to_string();
+                }
+                Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
                 if is_replay && kind == TokenKind::Refresh {
                     let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
                     let event = AuditEvent { application: Some(application.audit_name()), ..event };
@@ -171,14 +209,29 @@ impl Provider {
         }
     }
 
-    fn replace_tokens(&self, grant: &mut Grant, presented: &Token, scopes: Scopes, now: Timestamp) {
+    fn add_tokens(
+        &self,
+        grant: &mut Grant,
+        application: &Application,
+        presented: &Token,
+        scopes: Scopes,
+        now: Timestamp,
+    ) {
         let salt: [u8; 16] = self.backend.entropy.id();
         let hash = |kind| presented.successor(kind, &salt, &self.backend.lookup).hash();
-        let expires_at = grant.expires_at.min(now + TOKEN_LIFETIME);
-        grant.access_tokens.truncate(1);
-        grant.access_tokens.insert(0, AccessToken { hash: hash(TokenKind::Access), scopes, expires_at });
-        grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
-        grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, at: now });
+        let access_token = hash(TokenKind::Access);
+        grant.access_tokens.retain(|token| now < token.expires_at);
+        grant.access_tokens.insert(0, AccessToken { hash: access_token, scopes, expires_at: now + TOKEN_LIFETIME });
+        grant.access_tokens.truncate(if application.is_public() {
+            MAX_PUBLIC_ACCESS_TOKENS
+        } else {
+            MAX_ACCESS_TOKENS
+        });
+        if application.is_public() || presented.kind == TokenKind::Code {
+            grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
+        }
+        grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
+        grant.expires_at = now + grant.retention(application);
     }
 
     /// Returns the tokens of the grant's last exchange, or `None` if they were revoked.
@@ -193,7 +246,7 @@ impl Provider {
         let lookup = &self.backend.lookup;
         let now = self.backend.now();
         let Some(Exchange { salt, .. }) = grant.last_exchange else { return Ok(None) };
-        let [access_token, refresh_token] =
+        let [access_token, successor] =
             [TokenKind::Access, TokenKind::Refresh].map(|kind| presented.successor(kind, &salt, lookup));
         let Some(stored) = grant.access_tokens.iter().find(|it| it.hash == access_token.hash()) else {
             return Ok(None);
@@ -220,7 +273,9 @@ impl Provider {
             access_token,
             token_type: "Bearer",
             expires_in: now.secs_until(stored.expires_at),
-            refresh_token: grant.refresh_token.map(|_| refresh_token.to_text(lookup)),
+            refresh_token: grant
+                .refresh_token
+                .map(|hash| if hash == presented.hash() { presented } else { &successor }.to_text(lookup)),
             id_token: keys.sign(JwtType::IdToken, application.settings.algorithm, &id_token, now)?,
             scope: stored.scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>().join(" "),
         }))
@@ -233,9 +288,8 @@ impl Provider {
     pub async fn userinfo(&self, access_token: &str) -> Result<Claims> {
         let invalid = || InvalidToken.because("the access token is invalid, expired or revoked");
         let token = Token::parse(TokenKind::Access, access_token, &self.backend.lookup).ok_or_else(invalid)?;
-        let (user, grants) = self.grants.load(token.user).await?.ok_or_else(invalid)?;
+        let LoadedGrant { user, grant, .. } = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
         let now = self.backend.now();
-        let grant = grants.iter().find(|grant| grant.id == token.grant).ok_or_else(invalid)?;
         let hash = token.hash();
         let stored =
             grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
@@ -254,8 +308,8 @@ impl Provider {
         let text = client.form.required("token")?;
         let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
-        let revoked = self.grants.update(token.user, |grants| {
-            for grant in grants.iter_mut().filter(|it| it.id == token.grant && it.client_id == application.client_id) {
+        let revoked = self.grants.update(token.user, token.grant, |grant| {
+            if grant.client_id == application.client_id {
                 match token.kind {
                     TokenKind::Refresh => grant.revoke_tokens(),
                     _ => grant.access_tokens.retain(|stored| stored.hash != token.hash()),

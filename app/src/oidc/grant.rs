@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use postern_core::assurance;
-use postern_core::model::{GrantId, SessionHandle, Timestamp, User};
+use postern_core::model::{BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, Timestamp, User};
 use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 
 use super::application::Application;
-use super::claims::{Authentication, Scope, Scopes};
+use super::claims::{Authentication, Scopes};
 use super::token::Hash;
 use crate::backend::Settings;
 use crate::gate::check_account;
@@ -17,10 +17,8 @@ use crate::ui::PendingId;
 pub(super) const CODE_LIFETIME: Duration = Duration::from_mins(1);
 /// The lifetime of access tokens and ID tokens.
 pub(super) const TOKEN_LIFETIME: Duration = Duration::from_hours(1);
-/// How long refresh tokens work, counted from the authorization. Refreshing does not extend it.
-pub(super) const OFFLINE_LIFETIME: Duration = Duration::from_hours(30 * 24);
-/// How long an application without refresh tokens can still get a back-channel logout.
-const LOGOUT_PERIOD: Duration = Duration::from_hours(7 * 24);
+/// How long after its last use a grant is kept for its back-channel logout.
+const LOGOUT_PERIOD: Duration = Duration::from_hours(30 * 24);
 /// How long a refresh request may be repeated. Clients send several at once, or miss a response.
 pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
 
@@ -28,11 +26,20 @@ pub(super) const REFRESH_GRACE: Duration = Duration::from_secs(30);
 pub(super) struct Grant {
     pub id: GrantId,
     pub client_id: String,
+    /// The browser in which it was authorised.
+    pub browser: DeviceHandle,
+    pub browser_name: BrowserName,
+    /// The network of that browser, or from which a program last refreshed.
+    pub network: String,
+    /// Whether a native program holds its refresh token. The grant is then a device of its own.
+    pub is_program: bool,
     pub session: SessionHandle,
     pub session_started_at: Timestamp,
     /// The account's `sign_in_epoch`. A change that ends all other sessions advances it, and so also ends the grants of
     /// its own session: somebody may have obtained them with a stolen cookie.
     pub epoch: u64,
+    /// The account's `trust_epoch`, if the session skipped the second factor in a trusted browser.
+    pub trust_epoch: Option<u64>,
     pub authentication: Authentication,
     pub scopes: Scopes,
     pub nonce: Option<String>,
@@ -42,9 +49,10 @@ pub(super) struct Grant {
     pub code: Code,
     /// `None` until the code is redeemed.
     pub last_exchange: Option<Exchange>,
-    /// The newest access token and its predecessor, which requests in flight may still carry.
+    /// The newest first. Requests in flight, and other instances of the application, may still carry older ones.
     pub access_tokens: Vec<AccessToken>,
     pub refresh_token: Option<Hash>,
+    /// When the grant is forgotten.
     pub expires_at: Timestamp,
 }
 
@@ -54,7 +62,6 @@ pub(super) struct Code {
     pub hash: Hash,
     pub redirect_uri: Hash,
     pub challenge: Option<Hash>,
-    pub expires_at: Timestamp,
 }
 
 /// The exchange of a code or a refresh token for new tokens.
@@ -64,6 +71,8 @@ pub(super) struct Exchange {
     /// With the presented token, this gives the new ones.
     #[serde(with = "serde_bytes")]
     pub salt: [u8; 16],
+    /// The access token that was issued.
+    pub access_token: Hash,
     pub at: Timestamp,
 }
 
@@ -75,21 +84,23 @@ pub(super) struct AccessToken {
 }
 
 impl Grant {
-    /// Returns how long a grant lasts after its authorization.
-    pub fn lifetime(application: &Application, scopes: &Scopes) -> Duration {
-        if scopes.contains(&Scope::OfflineAccess) {
-            OFFLINE_LIFETIME
-        } else if application.settings.backchannel_logout_uri.is_some() {
-            LOGOUT_PERIOD
-        } else {
-            CODE_LIFETIME + TOKEN_LIFETIME
-        }
+    /// Returns the browser or the program that the grant belongs to.
+    pub fn device(&self) -> DeviceHandle {
+        if self.is_program { DeviceHandle::from(*self.id.as_bytes()) } else { self.browser }
+    }
+
+    /// Returns how long the grant is kept after an exchange.
+    pub fn retention(&self, application: &Application) -> Duration {
+        let for_refresh = self.refresh_token.map(|_| application.refresh_lifetime());
+        let for_logout = application.settings.backchannel_logout_uri.as_ref().map(|_| LOGOUT_PERIOD);
+        [for_refresh, for_logout].into_iter().flatten().fold(TOKEN_LIFETIME, Duration::max)
     }
 
     /// Returns the `sid` claim. It includes the epoch, so that neither an ID token nor a logout token from before a
     /// revocation can end a newer sign-in.
     pub fn sid(&self) -> String {
-        format!("{}.{}", self.session, self.epoch)
+        let name = if self.is_program { self.id.to_string() } else { self.session.to_string() };
+        format!("{name}.{}", self.epoch)
     }
 
     /// Returns the session that a `sid` claim names, unless the account's epoch has advanced since.
@@ -108,28 +119,51 @@ impl Grant {
         self.refresh_token = None;
     }
 
-    /// Returns when the grant is forgotten.
-    pub const fn ends_at(&self) -> Timestamp {
-        if self.is_redeemed() { self.expires_at } else { self.code.expires_at }
+    /// Returns when the code or a refresh token was last exchanged.
+    pub fn last_used_at(&self) -> Timestamp {
+        self.last_exchange.map_or(self.session_started_at, |exchange| exchange.at)
     }
 
-    /// Returns whether the account still lists the grant's session, in the same epoch, and with the level and factors
-    /// that proved the grant. A timeout leaves the session listed.
+    /// Returns whether the grant has a refresh token that has not expired.
+    pub fn can_refresh(&self, application: &Application, now: Timestamp) -> bool {
+        self.refresh_token.is_some() && now < self.last_used_at() + application.refresh_lifetime()
+    }
+
+    /// Makes the grant depend on further factors that its session has proved. Returns whether any is new.
+    pub fn add_factors(&mut self, factors: impl IntoIterator<Item = FactorId>) -> bool {
+        let known = &mut self.authentication.factors;
+        let before = known.len();
+        for factor in factors {
+            if !known.contains(&factor) {
+                known.push(factor);
+            }
+        }
+        known.len() > before
+    }
+
+    /// Returns whether the account still lists the session in which the grant was authorised.
     pub fn has_session(&self, user: &User) -> bool {
-        let has_proof = |factor| user.proofs(self.session).iter().any(|proof| proof.factor == factor);
         user.session_origin(self.session).is_some_and(|origin| origin.at == self.session_started_at)
-            && user.sign_in_epoch() == Some(self.epoch)
-            && assurance::level(user, self.session) >= self.authentication.level
-            && self.authentication.factors.iter().copied().all(has_proof)
     }
 
-    /// Returns whether the grant still gives access: it has its session, and the application still admits the account.
+    /// Returns whether the account still has what proved the grant, and has not signed its device out. The end of its
+    /// session does not matter.
+    pub fn is_upheld(&self, user: &User) -> bool {
+        let Some(account) = &user.account else { return false };
+        account.sign_in_epoch == self.epoch
+            && self.trust_epoch.is_none_or(|epoch| epoch == account.trust_epoch)
+            && !user.is_signed_out(self.device())
+            && (self.authentication.level.number() >= 2 || !assurance::requires_second_factor(user))
+            && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())
+    }
+
+    /// Returns whether the grant still gives access: the account upholds it, and the application admits that.
     pub fn is_valid(&self, user: &User, application: &Application, settings: &Settings, now: Timestamp) -> bool {
         let requirement = &application.settings.requirement;
         let level = requirement.level.max(if settings.require_second_factor { 2 } else { 1 });
         let requirement = Requirement { level, max_age: None, ..requirement.clone() };
-        now < self.ends_at()
-            && self.has_session(user)
+        now < self.expires_at
+            && self.is_upheld(user)
             && check_account(&requirement, user, self.authentication.level, &[], now).is_ok()
     }
 }

@@ -1,13 +1,14 @@
-//! Stores the grants of an account in one record, and ends those that a change to the account has invalidated.
+//! Stores each grant in a record of its own, keeps the account's index of them, and deletes those that have ended.
 //!
-//! Revocation does not depend on that record: every use of a grant checks it against the account.
+//! Revocation does not depend on that deletion: every use of a grant checks it against the account.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::metrics;
-use postern_core::model::{User, UserId};
+use postern_core::model::{FactorId, GrantId, SessionHandle, User, UserId};
+use postern_core::port::{Expect, Key, MAX_COMMIT_SIZE, Revision};
 
 use super::application::Application;
 use super::grant::Grant;
@@ -15,126 +16,246 @@ use super::logout::LogoutQueue;
 use super::registry::Registry;
 use super::tables::{self, LogoutJob};
 use crate::backend::Backend;
-use crate::users::{self, RecordCache, UserRepository};
+use crate::users::{self, RecordCache, UserRepository, Users};
 
-const MAX_PER_ACCOUNT: usize = 100;
-/// The limit for one application in one session, which may have several tabs.
-const MAX_PER_SIGN_IN: usize = 5;
-/// Any site can make a browser ask for codes, so these are limited separately and never displace a redeemed grant.
-const MAX_UNREDEEMED: usize = 20;
+/// One commit can delete this many grants and queue their logouts.
+const MAX_PER_ACCOUNT: usize = 300;
+const MAX_PER_DEVICE: usize = 100;
+/// The limit for one application on one device, which may have several tabs.
+const MAX_PER_APPLICATION: usize = 20;
+/// The number of client ids in an index above which those of removed applications are dropped.
+const MAX_CLIENT_IDS: usize = 1_000;
 
 /// Applications by client id.
-type Applications = BTreeMap<String, Arc<Application>>;
+pub(super) type Applications = BTreeMap<String, Arc<Application>>;
+
+/// A grant and its account, as they were read together.
+pub(super) struct LoadedGrant {
+    pub user: User,
+    pub user_revision: Revision,
+    pub grant: Arc<Grant>,
+    pub revision: Revision,
+}
 
 pub(super) struct Grants {
     backend: Arc<Backend>,
+    users: Users,
     repository: UserRepository,
     registry: Arc<Registry>,
     logouts: LogoutQueue,
-    cache: RecordCache<Arc<[Grant]>>,
+    cache: RecordCache<Arc<Grant>>,
 }
 
 impl Grants {
     pub fn new(
         backend: Arc<Backend>,
+        users: Users,
         repository: UserRepository,
         registry: Arc<Registry>,
         logouts: LogoutQueue,
     ) -> Self {
-        Self { backend, repository, registry, logouts, cache: RecordCache::default() }
+        Self { backend, users, repository, registry, logouts, cache: RecordCache::default() }
     }
 
-    /// Loads an account and its grants in one round trip. Returns `None` if either is missing.
-    pub async fn load(&self, id: UserId) -> Result<Option<(User, Arc<[Grant]>)>, InternalError> {
-        let user_key = users::tables::user(id);
-        let grants_key = tables::grants(id);
-        let keys = [user_key.untyped(), grants_key.untyped()];
+    /// Loads a grant and its account in one round trip. Returns `None` if either is missing.
+    pub async fn load(&self, account: UserId, id: GrantId) -> Result<Option<LoadedGrant>, InternalError> {
+        let user_key = users::tables::user(account);
+        let key = tables::grant(account, id);
+        let keys = [user_key.untyped(), key.untyped()];
         let mut records = self.backend.store.load_each(&keys, self.backend.now()).await?.into_iter();
-        let (Some(Some(user)), Some(Some(grants))) = (records.next(), records.next()) else { return Ok(None) };
-        let user = self.repository.decrypt(&user_key, user.value)?;
-        let grants = self.cache.get_or_open(&grants_key, grants.value, |ciphertext| {
-            self.backend.records.open(&grants_key, ciphertext).map(Arc::from)
-        })?;
-        Ok(Some((user, grants)))
+        let (Some(Some(user)), Some(Some(grant))) = (records.next(), records.next()) else { return Ok(None) };
+        let open = |ciphertext: &[u8]| self.backend.records.open(&key, ciphertext).map(Arc::new);
+        Ok(Some(LoadedGrant {
+            user: self.repository.decrypt(&user_key, user.value)?,
+            user_revision: user.revision,
+            grant: self.cache.get_or_open(&key, grant.value, open)?,
+            revision: grant.revision,
+        }))
     }
 
-    /// Reads the unexpired grants of an account in a transaction.
-    pub async fn get(tx: &mut Transaction<'_>, id: UserId) -> Result<Vec<Grant>, InternalError> {
-        let mut grants = tx.get(&tables::grants(id)).await?.unwrap_or_default();
-        grants.retain(|grant| tx.now < grant.ends_at());
+    /// Returns the redeemed grants of an account, for one application or for all. They may be invalid.
+    pub async fn list(&self, account: UserId, client_id: Option<&str>) -> Result<Vec<Grant>, InternalError> {
+        let ids = self.repository.grant_index(account).await?.select(None, client_id);
+        let (grants, _) = self.load_each(account, &ids).await?;
         Ok(grants)
     }
 
-    /// Replaces the grants of an account in a transaction. Those beyond the limits end.
-    pub async fn put(&self, tx: &mut Transaction<'_>, id: UserId, grants: Vec<Grant>) -> Result<(), InternalError> {
-        let (kept, mut evicted) = apply_limits(grants);
-        // Without its last grant, an application's session could not be ended later.
-        evicted.retain(|grant| {
-            grant.is_redeemed() && !kept.iter().any(|other| other.is_redeemed() && is_same_sign_in(grant, other))
-        });
-        let applications = self.applications_of(&evicted).await?;
-        self.queue_logouts(tx, id, &evicted, &applications)?;
-        save(tx, id, &kept)
-    }
-
-    /// Applies `change` to the grants of an account, again after a conflict. Writes nothing if it leaves them unchanged.
-    pub async fn update(&self, id: UserId, mut change: impl FnMut(&mut Vec<Grant>)) -> Result<(), InternalError> {
-        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
-        loop {
-            let stored = Self::get(&mut tx, id).await?;
-            let mut grants = stored.clone();
-            change(&mut grants);
-            if grants == stored {
-                return Ok(());
-            }
-            self.put(&mut tx, id, grants).await?;
-            if tx.commit().await? {
-                return Ok(());
-            }
+    /// Loads grants and their revisions. Expired ones are left out, and so are corrupt ones, which are logged.
+    async fn load_each(&self, account: UserId, ids: &[GrantId]) -> Result<(Vec<Grant>, Vec<Revision>), InternalError> {
+        let mut grants = (Vec::new(), Vec::new());
+        if ids.is_empty() {
+            return Ok(grants);
         }
-    }
-
-    /// Removes the grants that are no longer valid, and queues their back-channel logouts in the same commit.
-    pub async fn end_invalid(&self, id: UserId) -> Result<(), InternalError> {
-        let now = self.backend.now();
-        let mut tx = Transaction::new(&self.backend.records, now);
-        loop {
-            let grants = Self::get(&mut tx, id).await?;
-            if grants.is_empty() {
-                return Ok(());
-            }
-            // The account is read second, so that it has the session of every grant that was read.
-            let user = self.repository.load_or_default(id, now).await?;
-            let applications = self.applications_of(&grants).await?;
-            // An application that this process does not know may be in the configuration file of another.
-            let (valid, ended): (Vec<_>, Vec<_>) = grants.into_iter().partition(|grant| {
-                applications.get(&grant.client_id).map_or(grant.has_session(&user), |application| {
-                    grant.is_valid(&user, application, &self.backend.settings, now)
-                })
-            });
-            if ended.is_empty() {
-                return Ok(());
-            }
-            self.queue_logouts(&mut tx, id, &ended, &applications)?;
-            save(&mut tx, id, &valid)?;
-            if tx.commit().await? {
-                return Ok(());
-            }
+        let keys: Vec<_> = ids.iter().map(|id| tables::grant(account, *id).untyped()).collect();
+        for (id, record) in ids.iter().zip(self.backend.store.load_each(&keys, self.backend.now()).await?) {
+            let Some(record) = record else { continue };
+            let grant = self.backend.records.open(&tables::grant(account, *id), &record.value);
+            grants.extend(InternalError::skip_unreadable(grant.map(Some))?.map(|grant| (grant, record.revision)));
         }
+        Ok(grants)
     }
 
-    /// Removes the invalid grants of all accounts. A failure for one account is only logged.
-    pub async fn sweep(&self) -> Result<(), InternalError> {
-        for slot in self.backend.store.slots(tables::GRANTS, self.backend.now()).await? {
-            if let Some(id) = tables::owner_of_grants(&slot) {
-                metrics::best_effort("grant sweep", self.end_invalid(id).await);
+    /// Adds a grant to a transaction, on a condition for its record.
+    pub fn put(tx: &mut Transaction<'_>, account: UserId, grant: &Grant, expect: Expect) -> Result<(), InternalError> {
+        let key = tables::grant(account, grant.id);
+        tx.expect(&key, expect);
+        tx.put(&key, grant, Some(grant.expires_at))
+    }
+
+    /// Applies `change` to a grant, again after a conflict. Writes nothing if it is missing or stays unchanged.
+    pub async fn update(&self, account: UserId, id: GrantId, change: impl Fn(&mut Grant)) -> Result<(), InternalError> {
+        let mut tx = self.backend.begin();
+        while let Some(stored) = tx.get(&tables::grant(account, id)).await? {
+            let mut grant = stored.clone();
+            change(&mut grant);
+            if grant == stored {
+                break;
+            }
+            tx.put(&tables::grant(account, id), &grant, Some(grant.expires_at))?;
+            if tx.commit().await? {
+                break;
             }
         }
         Ok(())
     }
 
+    /// Adds a grant that is being redeemed to the index. Where it exceeds a limit, another one ends.
+    pub async fn register(&self, tx: &mut Transaction<'_>, account: UserId, new: &Grant) -> Result<(), InternalError> {
+        let key = users::tables::grant_index(account);
+        let mut index = tx.get(&key).await?.unwrap_or_default();
+        let device = Some(new.device());
+        for (limit, device, client_id) in [
+            (MAX_PER_APPLICATION, device, Some(new.client_id.as_str())),
+            (MAX_PER_DEVICE, device, None),
+            (MAX_PER_ACCOUNT, None, None),
+        ] {
+            let ids = index.select(device, client_id);
+            if ids.len() >= limit {
+                let kept = self.evict(tx, account, &ids, limit - 1, new).await?;
+                index.retain(|id| kept.contains(id) || !ids.contains(id));
+            }
+        }
+        if index.client_ids.len() >= MAX_CLIENT_IDS && !index.client_ids.contains(&new.client_id) {
+            let known = self.registry.list().await?;
+            index.client_ids.retain(|id| known.iter().any(|application| application.client_id == *id));
+        }
+        index.insert(new.device(), &new.client_id, new.id);
+        tx.put(&key, &index, None)
+    }
+
+    /// Ends all but `room` of the grants, and returns the rest. Those without a working token go first, and then the
+    /// least recently used.
+    async fn evict(
+        &self,
+        tx: &mut Transaction<'_>,
+        account: UserId,
+        ids: &[GrantId],
+        room: usize,
+        new: &Grant,
+    ) -> Result<Vec<GrantId>, InternalError> {
+        let now = tx.now;
+        let (mut grants, _) = self.load_each(account, ids).await?;
+        let applications = self.applications_of(&grants).await?;
+        grants.sort_by_cached_key(|grant| {
+            let can_refresh = applications.get(&grant.client_id).is_some_and(|it| grant.can_refresh(it, now));
+            (can_refresh || grant.access_tokens.iter().any(|token| now < token.expires_at), grant.last_used_at())
+        });
+        let (evicted, kept) = grants.split_at(grants.len().saturating_sub(room));
+        // Without its last grant, an application's session could not be ended later.
+        let heirs: Vec<_> = kept.iter().chain([new]).collect();
+        self.delete(tx, account, evicted, &heirs, &applications)?;
+        Ok(kept.iter().map(|grant| grant.id).collect())
+    }
+
+    /// Deletes the grants that are no longer valid. The same commit queues their back-channel logouts, and lets the
+    /// account forget its signed-out devices. First, the grants of each session in `new_proofs` get its factor.
+    pub async fn end_invalid(
+        &self,
+        account: UserId,
+        new_proofs: &[(SessionHandle, FactorId)],
+    ) -> Result<(), InternalError> {
+        let key = users::tables::grant_index(account);
+        let mut tx = self.backend.begin();
+        let now = tx.now;
+        loop {
+            let stored = tx.get(&key).await?.unwrap_or_default();
+            let (grants, revisions) = self.load_each(account, &stored.select(None, None)).await?;
+            // The account is read last, so that it is at least as new as every grant.
+            let (mut user, user_revision) = match self.repository.load(account, now).await? {
+                Some((user, revision)) => (user, Expect::Revision(revision)),
+                None => (User::default(), Expect::Absent),
+            };
+            let applications = self.applications_of(&grants).await?;
+            let mut has_changes = false;
+            let mut valid = Vec::new();
+            let mut ended = Vec::new();
+            for (mut grant, revision) in grants.into_iter().zip(revisions) {
+                let session = grant.session;
+                let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
+                // An application that this process does not know may be in the configuration file of another.
+                let is_valid = applications.get(&grant.client_id).map_or(grant.is_upheld(&user), |application| {
+                    grant.is_valid(&user, application, &self.backend.settings, now)
+                });
+                if is_valid && is_extended {
+                    Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
+                    has_changes = true;
+                }
+                if is_valid { &mut valid } else { &mut ended }.push(grant);
+            }
+            self.delete(&mut tx, account, &ended, &[], &applications)?;
+            let mut index = stored.clone();
+            index.retain(|id| valid.iter().any(|grant| grant.id == *id));
+            if index != stored {
+                tx.put(&key, &index, None)?;
+                has_changes = true;
+            }
+            if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
+                owner.signed_out_devices.clear();
+                tx.expect(&users::tables::user(account), user_revision);
+                self.users.save_last_use(&mut tx, self.users.edit_of(account, user, now)).await?;
+                has_changes = true;
+            }
+            if !has_changes || tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Deletes the invalid grants of all accounts. A failure for one account is only logged.
+    pub async fn sweep(&self) -> Result<(), InternalError> {
+        let name = users::tables::GRANT_INDEX;
+        for slot in self.backend.store.slots(name, self.backend.now()).await? {
+            if let Some(id) = users::tables::owner(&Key::new(slot, name)) {
+                metrics::best_effort("grant sweep", self.end_invalid(id, &[]).await);
+            }
+        }
+        Ok(())
+    }
+
+    /// Queues a logout without `sid` for every application that the account has ever signed in to. If the account is
+    /// deleted, then deletes its index.
+    pub async fn log_out_everywhere(&self, account: UserId) -> Result<(), InternalError> {
+        let client_ids = self.repository.grant_index(account).await?.client_ids;
+        let mut jobs = Vec::new();
+        for client_id in client_ids {
+            let application = InternalError::skip_unreadable(self.registry.find(&client_id).await)?;
+            jobs.extend(takes_logouts(application.as_ref()).then_some(LogoutJob { client_id, account, sid: None }));
+        }
+        for chunk in jobs.chunks(MAX_COMMIT_SIZE) {
+            let mut tx = self.backend.begin();
+            chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
+            // Without a condition there is no conflict.
+            tx.commit().await?;
+        }
+        let now = self.backend.now();
+        if self.repository.load(account, now).await?.is_none() {
+            self.backend.store.delete(&users::tables::grant_index(account), Expect::Anything, now).await?;
+        }
+        Ok(())
+    }
+
     /// Returns the applications of the grants, without those that are unknown or corrupt.
-    async fn applications_of(&self, grants: &[Grant]) -> Result<Applications, InternalError> {
+    pub async fn applications_of(&self, grants: &[Grant]) -> Result<Applications, InternalError> {
         let client_ids: BTreeSet<String> = grants.iter().map(|grant| grant.client_id.clone()).collect();
         let mut applications = Applications::new();
         for client_id in client_ids {
@@ -145,52 +266,33 @@ impl Grants {
         Ok(applications)
     }
 
-    fn queue_logouts(
+    /// Deletes the `ended` grants, and queues a logout for each `sid` of an application that none of `heirs` has.
+    fn delete(
         &self,
         tx: &mut Transaction<'_>,
         account: UserId,
         ended: &[Grant],
+        heirs: &[&Grant],
         applications: &Applications,
     ) -> Result<(), InternalError> {
-        let sessions = ended.iter().filter(|grant| grant.is_redeemed()).map(|grant| (&grant.client_id, grant.sid()));
-        for (client_id, sid) in sessions.collect::<BTreeSet<_>>() {
-            if applications.get(client_id).is_none_or(|it| it.settings.backchannel_logout_uri.is_some()) {
-                self.logouts.enqueue(tx, &LogoutJob { client_id: client_id.clone(), account, sid })?;
+        let mut sign_ins = BTreeSet::new();
+        for grant in ended {
+            tx.delete(&tables::grant(account, grant.id));
+            sign_ins.insert((grant.client_id.clone(), grant.sid()));
+        }
+        for grant in heirs {
+            sign_ins.remove(&(grant.client_id.clone(), grant.sid()));
+        }
+        for (client_id, sid) in sign_ins {
+            if takes_logouts(applications.get(&client_id)) {
+                self.logouts.enqueue(tx, &LogoutJob { client_id, account, sid: Some(sid) })?;
             }
         }
         Ok(())
     }
 }
 
-fn is_same_sign_in(a: &Grant, b: &Grant) -> bool {
-    (&a.client_id, a.session, a.epoch) == (&b.client_id, b.session, b.epoch)
-}
-
-/// Splits grants into those that are kept, in the order of their last use, and the least recently used beyond the limits.
-fn apply_limits(mut grants: Vec<Grant>) -> (Vec<Grant>, Vec<Grant>) {
-    grants.sort_by_key(|grant| grant.last_exchange.map_or(grant.code.expires_at, |exchange| exchange.at));
-    let mut kept = Vec::<Grant>::new();
-    let mut evicted = Vec::new();
-    for grant in grants.into_iter().rev() {
-        let peers = || kept.iter().filter(|other| other.is_redeemed() == grant.is_redeemed());
-        let has_room = if grant.is_redeemed() {
-            let of_session = peers().filter(|other| is_same_sign_in(&grant, other));
-            peers().count() < MAX_PER_ACCOUNT && of_session.count() < MAX_PER_SIGN_IN
-        } else {
-            peers().count() < MAX_UNREDEEMED
-        };
-        if has_room { &mut kept } else { &mut evicted }.push(grant);
-    }
-    kept.reverse();
-    (kept, evicted)
-}
-
-/// Puts the grants, or deletes their record if there are none.
-fn save(tx: &mut Transaction<'_>, id: UserId, grants: &Vec<Grant>) -> Result<(), InternalError> {
-    let key = tables::grants(id);
-    match grants.iter().map(Grant::ends_at).max() {
-        Some(expires_at) => tx.put(&key, grants, Some(expires_at))?,
-        None => tx.delete(&key),
-    }
-    Ok(())
+/// An application that this process does not know may be in the configuration file of another.
+fn takes_logouts(application: Option<&Arc<Application>>) -> bool {
+    application.is_none_or(|application| application.settings.backchannel_logout_uri.is_some())
 }

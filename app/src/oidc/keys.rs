@@ -19,7 +19,6 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::algorithm::Algorithm;
-use super::grant::OFFLINE_LIFETIME;
 use super::tables::{self, StoredKeys};
 use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
@@ -28,6 +27,8 @@ const RSA_BITS: usize = 2048;
 
 /// How long new keys are published before they sign, so that applications have fetched them by then.
 const PUBLICATION_PERIOD: Duration = Duration::from_hours(24);
+/// How long a key stays published after its last signature, so that its ID tokens still work as hints.
+const RETENTION_PERIOD: Duration = Duration::from_hours(30 * 24);
 
 /// The `typ` of a token, which keeps one kind from being taken for the other (RFC 8725 §3.11).
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,7 +61,7 @@ impl KeyPairs {
         Some(Self {
             id: stored.id.clone(),
             signs_from: stored.signs_from,
-            published_until: successor.map(|successor| successor.signs_from + OFFLINE_LIFETIME),
+            published_until: successor.map(|successor| successor.signs_from + RETENTION_PERIOD),
             rsa: RsaKeyPair::from_pkcs8(stored.rsa.expose()).ok()?,
             ecdsa: EcdsaKeyPair::from_pkcs8(algorithm, stored.ecdsa.expose(), &SystemRandom::new()).ok()?,
         })
@@ -223,7 +224,7 @@ impl SigningKeys {
             if let Some(waiting) = ring.iter().skip(1).find(|keys| now < keys.signs_from) {
                 return Ok(waiting.signs_from);
             }
-            let withdrawn = ring.iter().rposition(|keys| keys.signs_from + OFFLINE_LIFETIME <= now).unwrap_or(0);
+            let withdrawn = ring.iter().rposition(|keys| keys.signs_from + RETENTION_PERIOD <= now).unwrap_or(0);
             ring.drain(..withdrawn);
             let signs_from = if ring.is_empty() { now } else { now + PUBLICATION_PERIOD };
             ring.push(StoredKeys { signs_from, ..new.clone() });

@@ -25,17 +25,28 @@ const JOB_LIFETIME: Duration = Duration::from_hours(24);
 /// How long a job is hidden from other instances. Longer than an attempt.
 const LEASE: Duration = Duration::from_secs(30);
 const MAX_BACKOFF: Duration = Duration::from_mins(10);
+/// The longest wait of a logout that was not attempted, because its application was busy.
+const MAX_POSTPONEMENT: Duration = Duration::from_mins(1);
 
 /// A logout that is due.
 #[derive(Debug)]
 pub struct Logout {
     /// The application's back-channel logout URI.
     pub uri: String,
-    /// The value of `logout_token`.
-    pub token: String,
+    subject: LogoutJob,
     application: Arc<Application>,
     job: JobId,
     attempt: u32,
+}
+
+impl Logout {
+    pub fn client_id(&self) -> &str {
+        &self.application.client_id
+    }
+
+    fn backoff(&self) -> Duration {
+        Duration::from_secs(2_u64.saturating_pow(self.attempt))
+    }
 }
 
 /// Why a logout was not delivered.
@@ -89,23 +100,48 @@ impl LogoutQueue {
                 && let Some(application) = self.registry.find(&job.client_id).await?
                 && let Some(uri) = application.settings.backchannel_logout_uri.clone()
             {
-                let claims = json!({
-                    "iss": self.backend.settings.origin,
-                    "aud": job.client_id,
-                    "sub": job.account,
-                    "sid": job.sid,
-                    "iat": now.unix_secs(),
-                    "exp": (now + TOKEN_LIFETIME).unix_secs(),
-                    "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
-                    "events": { EVENT: {} },
-                });
-                let token =
-                    self.keys.load().await?.sign(JwtType::LogoutToken, application.settings.algorithm, &claims, now)?;
-                return Ok(Some(Logout { uri, token, application, job: leased.id, attempt: leased.lease_count }));
+                return Ok(Some(Logout {
+                    uri,
+                    subject: job,
+                    application,
+                    job: leased.id,
+                    attempt: leased.lease_count,
+                }));
             }
             store.finish(leased.id).await?;
         }
         Ok(None)
+    }
+
+    /// Returns the value of `logout_token` for an attempt that begins now.
+    ///
+    /// # Errors
+    /// Fails if the signing keys cannot be loaded.
+    pub async fn sign(&self, logout: &Logout) -> Result<String, InternalError> {
+        let LogoutJob { client_id, account, sid } = &logout.subject;
+        let now = self.backend.now();
+        let mut claims = json!({
+            "iss": self.backend.settings.origin,
+            "aud": client_id,
+            "sub": account,
+            "iat": now.unix_secs(),
+            "exp": (now + TOKEN_LIFETIME).unix_secs(),
+            "jti": BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>()),
+            "events": { EVENT: {} },
+        });
+        if let Some(sid) = sid {
+            claims["sid"] = json!(sid);
+        }
+        self.keys.load().await?.sign(JwtType::LogoutToken, logout.application.settings.algorithm, &claims, now)
+    }
+
+    /// Returns a logout to the queue without an attempt.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable. The logout is then due when its lease ends.
+    pub async fn postpone(&self, logout: Logout) -> Result<(), InternalError> {
+        let due = self.backend.now() + logout.backoff().min(MAX_POSTPONEMENT);
+        Ok(self.backend.store.postpone(logout.job, due).await?)
     }
 
     /// Removes a logout that was delivered. After a failure that may pass, schedules another attempt.
@@ -130,7 +166,7 @@ impl LogoutQueue {
         if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
             return Ok(self.backend.store.finish(logout.job).await?);
         }
-        let backoff = Duration::from_secs(2_u64.saturating_pow(logout.attempt)).min(MAX_BACKOFF);
+        let backoff = logout.backoff().min(MAX_BACKOFF);
         Ok(self.backend.store.postpone(logout.job, self.backend.now() + backoff).await?)
     }
 }

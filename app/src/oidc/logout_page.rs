@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Network, SessionContext};
+use postern_core::engine::InternalError;
+use postern_core::model::Network;
 
 use super::application::Application;
 use super::error::ErrorCode::InvalidRequest;
@@ -12,9 +12,9 @@ use super::page::{query_parameters, redirect_post, return_notice};
 use super::path::LOGOUT;
 use super::provider::{IdTokenHint, Provider};
 use super::request::{Parameters, with_query};
-use crate::audit::{Action, Actor, AuditEvent};
 use crate::sign_in::SignOutPage;
 use crate::ui::prelude::*;
+use crate::users::SessionState;
 
 const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];
 
@@ -34,24 +34,29 @@ struct LogoutRequest {
     location: Option<String>,
 }
 
-/// Signs out without asking only if the request has an ID token of this very session, because any site can link here.
+/// Signs out without asking only if the request has an ID token of this very browser, because any site can link here.
 async fn load_page() -> UiResult {
     let (request, provider) = context::<Provider>()?;
     let parameters = query_parameters();
     let logout = provider.read_logout(&parameters, request.context.network).await?;
     let state = request.state().await?;
-    let is_current = |hint: &IdTokenHint| {
-        hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle)
+    let is_signed_in = request.context.is_signed_in();
+    let has_timed_out = !is_signed_in && request.has_earlier_sign_ins().await?;
+    let is_own = match logout.as_ref().and_then(|logout| logout.hint.as_ref()) {
+        Some(hint) => provider.is_from_browser(hint, &request, &state).await?,
+        None => false,
     };
-    if !request.context.is_signed_in()
-        || logout.as_ref().and_then(|logout| logout.hint.as_ref()).is_some_and(is_current)
-    {
+    if is_own || !(is_signed_in || has_timed_out) {
         return sign_out(&request, &provider, logout, |_, location| Reply::redirect_to(&location)).await;
     }
     let field = |name| Some((name, parameters.optional(name).ok()??.to_owned()));
     let hidden = PARAMETERS.into_iter().filter(|_| logout.is_some()).filter_map(field).collect();
     let address = state.address()?.map(|address| address.to_string());
-    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address action=Confirm::PATH hidden /> }))
+    Ok(Reply::page(
+        t!("layout-sign-out"),
+        &[],
+        view! { <SignOutPage address has_timed_out action=Confirm::PATH hidden /> },
+    ))
 }
 
 #[server(prefix = "/forms", endpoint = "oidc/logout", protocol = HtmlForm)]
@@ -62,7 +67,7 @@ async fn confirm(id_token_hint: Input, client_id: Input, post_logout_redirect_ur
     sign_out(&request, &provider, logout, |name, location| return_notice(name, location).reply(&site())).await
 }
 
-/// Ends the browser's session, and what is left of that of the request. `leave` leads to the application of that name.
+/// Signs the browser out, and ends what is left of the request's sign-in. `leave` leads to the application of that name.
 async fn sign_out(
     request: &RequestContext,
     provider: &Provider,
@@ -70,11 +75,14 @@ async fn sign_out(
     leave: fn(&str, String) -> Reply,
 ) -> UiResult {
     let was_signed_in = request.context.is_signed_in();
+    let had_accounts = !request.context.browser.accounts.is_empty();
+    let application = logout.as_ref().map(|logout| logout.application.audit_name());
+    request.session.end_earlier_sign_ins(&request.context, application.as_deref()).await?;
     if was_signed_in {
         request.start_over().await?;
     }
     if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
-        provider.end_hinted_sign_in(application, hint, &request.context).await?;
+        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
     }
     let reply = match logout {
         Some(LogoutRequest { application, location: Some(location), .. }) => {
@@ -82,7 +90,7 @@ async fn sign_out(
         }
         _ => Reply::done(Outcome::SignedOut, Page::SignIn),
     };
-    Ok(if was_signed_in { reply.signed_out() } else { reply })
+    Ok(if was_signed_in || had_accounts { reply.signed_out() } else { reply })
 }
 
 impl Provider {
@@ -119,35 +127,44 @@ impl Provider {
         Ok(None)
     }
 
-    /// Ends the sign-in that an ID token names. If that is an earlier session of this browser, its grants have outlived
-    /// it, and all of them end. Anybody else who has the token can end only the tokens of its application.
+    /// Returns the grants that an ID token names, as far as their account upholds them.
+    async fn hinted_grants(&self, hint: &IdTokenHint) -> Result<Vec<Grant>, InternalError> {
+        let mut grants = self.grants.list(hint.sub, Some(&hint.aud)).await?;
+        let user = self.repository.load_or_default(hint.sub, self.backend.now()).await?;
+        grants.retain(|grant| grant.sid() == hint.sid && grant.is_upheld(&user));
+        Ok(grants)
+    }
+
+    /// Returns whether an ID token names the current session, or a grant that was authorised in this browser.
+    async fn is_from_browser(
+        &self,
+        hint: &IdTokenHint,
+        request: &RequestContext,
+        state: &SessionState,
+    ) -> Result<bool, InternalError> {
+        if hint.sub == state.session.user && Grant::session_of(&hint.sid, state.user()) == Some(state.session.handle) {
+            return Ok(true);
+        }
+        let accounts = &request.context.browser.accounts;
+        Ok(self.hinted_grants(hint).await?.iter().any(|grant| accounts.contains(&(hint.sub, grant.browser))))
+    }
+
+    /// Ends what the browser's sign-out has left of the sign-in that an ID token names: a program, or the tokens of
+    /// the application in another browser.
     async fn end_hinted_sign_in(
         &self,
         application: &Application,
         hint: &IdTokenHint,
-        context: &SessionContext,
+        network: Network,
     ) -> Result<(), InternalError> {
-        let id = hint.sub;
-        let user = self.repository.load_or_default(hint.sub, self.backend.now()).await?;
-        let Some(handle) = Grant::session_of(&hint.sid, &user) else { return Ok(()) };
-        let Some(origin) = user.session_origin(handle) else { return Ok(()) };
-        if !origin.device.is_some_and(|device| context.browser.devices.contains(&device)) {
-            let is_named = |grant: &&mut Grant| grant.session == handle && grant.client_id == application.client_id;
-            return self
-                .grants
-                .update(id, |grants| grants.iter_mut().filter(is_named).for_each(Grant::revoke_tokens))
-                .await;
+        for grant in self.hinted_grants(hint).await? {
+            if grant.is_program {
+                let name = application.audit_name();
+                self.users.sign_out_without_session(hint.sub, grant.device(), network, Some(&name)).await?;
+            } else {
+                self.grants.update(hint.sub, grant.id, Grant::revoke_tokens).await?;
+            }
         }
-        let ended = self.users.update_account(id, |user, effects| {
-            user.sessions.retain(|session| session.handle != handle);
-            let event = self.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(context.network)).about(id, user);
-            effects.audit.push(AuditEvent { application: Some(application.audit_name()), ..event });
-            Ok(())
-        });
-        match ended.await {
-            Err(UseCaseError::InternalError(error)) => Err(error),
-            // The account was deleted meanwhile.
-            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
-        }
+        Ok(())
     }
 }

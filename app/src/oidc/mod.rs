@@ -5,6 +5,7 @@
 //! | `application`, `registry` | the applications, and their last refusals |
 //! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
 //! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
+//! | `devices` | an account's sessions and grants, grouped by browser or program |
 //! | `exchange`, `claims`, `keys`, `algorithm` | the token, userinfo and revocation use cases; ID tokens and their signatures |
 //! | `logout`, `logout_page` | back-channel and RP-initiated logout |
 //! | `page`, `api` | the endpoints for browsers and for programs |
@@ -16,6 +17,7 @@ mod api;
 mod application;
 mod authorization;
 mod claims;
+mod devices;
 mod error;
 mod exchange;
 mod grant;
@@ -35,7 +37,9 @@ mod token;
 
 pub use algorithm::Algorithm;
 pub use application::{Application, ApplicationFields, ApplicationSettings, InvalidField, Source};
+pub use authorization::Authorization;
 pub use claims::{Claims, Scope};
+pub use devices::{Device, DeviceView};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
 pub use logout::{DeliveryFailure, Logout, LogoutQueue};
@@ -56,5 +60,6 @@ pub fn routes(provider: Provider) -> Routes {
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
+    page::samples(samples);
     sample::samples(samples);
 }

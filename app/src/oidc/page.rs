@@ -6,13 +6,16 @@ use axum::body::Bytes;
 use axum::response::{IntoResponse as _, Redirect};
 use axum::routing::{MethodRouter, post};
 use http::request::Parts;
-use http::{HeaderMap, StatusCode};
+use http::{HeaderMap, StatusCode, header};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
 use url::form_urlencoded;
 
 use super::application::Application;
-use super::error::ErrorCode::{AccessDenied, InteractionRequired, LoginRequired};
+use super::authorization::Authorization;
+use super::error::ErrorCode::{
+    AccessDenied, ConsentRequired, InteractionRequired, LoginRequired, TemporarilyUnavailable,
+};
 use super::error::{OAuthError, UseCaseError};
 use super::path::AUTHORIZE;
 use super::provider::Provider;
@@ -20,18 +23,24 @@ use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
 use crate::api::media_type;
 use crate::gate::{self, GateRefusal, PassState, RefusalPage, RefusedUser};
 use crate::i18n::support_contact;
-use crate::ui::path::MAX_URL_LEN;
+use crate::session::address_cookie;
+use crate::ui::path::{self, MAX_URL_LEN};
 use crate::ui::prelude::*;
-use crate::ui::{Destination, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
+use crate::ui::{Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
 
 /// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
 const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
+
+const NEEDS_CONFIRMATION: &str = "the person must confirm each request of a native application";
 
 pub fn routes() -> Routes {
     Routes::new()
         .page_with(SessionPolicy::Start, AUTHORIZE, begin)
         .route(AUTHORIZE, redirect_post(AUTHORIZE))
-        .page(Page::Authorization, resume)
+        .page(Page::Authorization, || resume(false))
+        .form::<Proceed>(Page::Authorization, &[])
+        .form::<SwitchAccount>(Page::Authorization, &[])
+        .without_expiry()
 }
 
 /// Turns a `POST` into a `GET`, because browsers send no session cookie with a `POST` from another site.
@@ -56,20 +65,40 @@ pub(super) fn query_parameters() -> Parameters {
 }
 
 async fn begin() -> UiResult {
-    handle(&query_parameters(), None).await
+    handle(&query_parameters(), None, false).await
 }
 
-/// The parameters come from the encrypted return address, so the browser cannot have changed them.
-async fn resume() -> UiResult {
+/// `account` is the one that the page has shown. Another may have signed in since.
+#[server(prefix = "/forms", endpoint = "oidc/continue", protocol = HtmlForm)]
+async fn proceed(account: Input) -> UiResult {
+    let context = request()?.context;
+    resume(context.is_signed_in() && account.text().parse() == Ok(context.session.user)).await
+}
+
+/// Ends only the portal's session, so that other applications stay signed in to the account.
+#[server(prefix = "/forms", endpoint = "oidc/switch-account", protocol = HtmlForm)]
+async fn switch_account() -> UiResult {
+    let (request, provider) = context::<Provider>()?;
+    if request.context.is_signed_in() {
+        provider.users.switch_account(&request.context).await?;
+        request.replace_with_visitor_session().await?;
+    }
+    let removal = address_cookie::removal(request.app.is_https());
+    Ok(Reply::redirect(Page::Authorization).header(header::SET_COOKIE, removal.to_string()).signed_out())
+}
+
+/// The parameters come from the encrypted return address, so the browser cannot have changed them. A confirmation is
+/// never kept there, because the program that sent the request could then make one for itself.
+async fn resume(is_confirmed: bool) -> UiResult {
     match ReturnAddress::current().map(|address| address.destination) {
         Some(Destination::Authorization(pending)) => {
-            handle(&Parameters::parse(pending.query.as_bytes()), Some(pending)).await
+            handle(&Parameters::parse(pending.query.as_bytes()), Some(pending), is_confirmed).await
         }
         _ => Ok(gate::expired_link(&site())),
     }
 }
 
-async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) -> UiResult {
+async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, is_confirmed: bool) -> UiResult {
     let (request, provider) = context::<Provider>()?;
     let (application, callback) = match provider.find_callback(parameters, request.context.network).await {
         Ok(found) => found,
@@ -78,9 +107,11 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) 
     };
     let now = request.app.now();
     let requested_at = resumed.as_ref().map_or(now, |pending| pending.requested_at);
+    let is_account_selected = resumed.as_ref().is_some_and(|pending| pending.is_account_selected);
     let pending_id = resumed.map(|pending| pending.id);
     if let Some(id) = pending_id
-        && provider.is_completed(&request.context, id).await?
+        && request.context.is_signed_in()
+        && provider.is_completed(&request.context, &application, id).await?
     {
         return Ok(completed_page(&request.app, &application));
     }
@@ -92,7 +123,14 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>) 
         Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
     let authorization = provider.read_request(parameters, &application, &flow.callback).await;
     match provider.record_if_refused(&application, request.context.network, authorization).await {
-        Ok(authorization) => flow.decide(parameters, &AuthorizationRequest { pending_id, ..authorization }).await,
+        Ok(mut authorization) => {
+            authorization.pending_id = pending_id;
+            authorization.selects_account &= !is_account_selected;
+            if is_confirmed {
+                authorization.confirm();
+            }
+            flow.decide(parameters, &authorization).await
+        }
         Err(UseCaseError::Refused(error)) => Ok(flow.respond(Err(error))),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
     }
@@ -112,6 +150,9 @@ struct Flow<'a> {
 impl Flow<'_> {
     async fn decide(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
         let context = &self.request.context;
+        if context.is_signed_in() && authorization.selects_account {
+            return self.ask(parameters, authorization).await;
+        }
         if context.is_signed_in() && authorization.subject.is_some_and(|subject| subject != context.session.user) {
             return Ok(
                 self.respond(Err(LoginRequired.because("another account than that of id_token_hint is signed in")))
@@ -124,11 +165,16 @@ impl Flow<'_> {
             Err(GateRefusal::SignIn(PassState::Invalid).into())
         };
         let refusal = match authorized {
-            Ok(code) => return Ok(self.respond(Ok(code))),
+            Ok(Authorization::Code(code)) => return Ok(self.respond(Ok(code))),
+            Ok(Authorization::NeedsConfirmation) => return self.ask(parameters, authorization).await,
+            Ok(Authorization::RateLimited { until }) => return Ok(self.rate_limited(authorization, until)),
             Err(gate::UseCaseError::Refused(refusal)) => refusal,
             Err(gate::UseCaseError::InternalError(error)) => return Err(error.into()),
         };
         let error = match refusal {
+            GateRefusal::Session(Shortfall::Fresh(_)) if authorization.is_native() => {
+                ConsentRequired.because(NEEDS_CONFIRMATION)
+            }
             GateRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
             GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
             _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
@@ -144,16 +190,50 @@ impl Flow<'_> {
         if authorization.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
     }
 
+    /// Makes the pages that follow lead back to this request.
+    fn set_return_address(&self, parameters: &Parameters, is_account_selected: bool) -> UiResult<ReturnAddress> {
+        let pending = PendingAuthorization {
+            id: self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id()),
+            application: self.application.settings.name.clone(),
+            query: parameters.authorization_query(),
+            requested_at: self.requested_at,
+            is_account_selected,
+        };
+        let address = ReturnAddress::new(&self.request.app, Destination::Authorization(pending))?;
+        address.clone().set_current();
+        Ok(address)
+    }
+
+    /// Asks the person to confirm the application and the account.
+    async fn ask(&self, parameters: &Parameters, authorization: &AuthorizationRequest) -> UiResult {
+        if authorization.is_silent {
+            return Ok(self.respond(Err(ConsentRequired.because(NEEDS_CONFIRMATION))));
+        }
+        self.set_return_address(parameters, !authorization.selects_account)?;
+        let state = self.request.state().await?;
+        let name = self.application.settings.name.clone();
+        let title = t!("oidc-confirm", name = &name);
+        let account = state.session.user.to_string();
+        let address = state.account_address()?.to_string();
+        let is_native = authorization.is_native();
+        Ok(Reply::page(title, &[], view! { <ConfirmationPage name account address is_native /> }))
+    }
+
+    fn rate_limited(&self, authorization: &AuthorizationRequest, until: Timestamp) -> Reply {
+        if authorization.is_silent {
+            return self.respond(Err(TemporarilyUnavailable.because("the account has sent too many requests")));
+        }
+        let site = &self.request.app;
+        let page = ErrorPage::RateLimited { wait_secs: site.now().secs_until(until) };
+        page.reply(StatusCode::TOO_MANY_REQUESTS, site, path::target(&expect_context::<Parts>().uri))
+    }
+
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
         let site = &self.request.app;
         let settings = &self.application.settings;
-        let application = settings.name.clone();
-        let query = parameters.authorization_query();
-        let id = self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id());
-        let pending = PendingAuthorization { id, application, query, requested_at: self.requested_at };
-        let address = ReturnAddress::new(site, Destination::Authorization(pending))?;
-        address.clone().set_current();
+        // Either the account has been selected, or the sign-in will select it.
+        let address = self.set_return_address(parameters, true)?;
         if let GateRefusal::SignIn(_) = refusal {
             return Ok(Reply::redirect(Page::SignIn));
         }
@@ -187,6 +267,28 @@ impl Flow<'_> {
     }
 }
 
+/// Asks whether to sign in to the application `name` with the account that has this id and address.
+#[component]
+fn ConfirmationPage(name: String, account: String, address: String, is_native: bool) -> impl IntoView {
+    let hidden = vec![(field!(Proceed.account), account)];
+    let label = t!("oidc-confirm", "continue", address = &address);
+    let warning = is_native.then(|| t!("oidc-confirm", "program", name = &name));
+    let title = t!("oidc-confirm", name = &name);
+    let lede = t!("gate-signed-in-as", address = &address);
+    view! {
+        <SingleColumn class="act">
+            <Heading title lede />
+            <Card>
+                {warning.map(|warning| view! { <p>{warning}</p> })}
+                <div class="actions">
+                    <ButtonForm action=Proceed::PATH label hidden />
+                    <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined />
+                </div>
+            </Card>
+        </SingleColumn>
+    }
+}
+
 /// Returns a page that goes on to an application. After one of the portal's forms, CSP `form-action` blocks a redirect.
 pub(super) fn return_notice(name: &str, href: String) -> Notice {
     let heading = t!("oidc-returning", name = name);
@@ -213,4 +315,14 @@ fn error_page(site: &Site, OAuthError { code, description, .. }: &OAuthError) ->
     let notice =
         Notice::new(t!("oidc-bad-request"), text, t!("gate-home"), format!("{}{}", site.origin, Page::Overview));
     notice.reply(site).status(StatusCode::BAD_REQUEST)
+}
+
+#[cfg(test)]
+pub(super) fn samples(samples: &mut crate::ui::samples::Samples) {
+    for (sample, is_native) in [("oidc-select-account", false), ("oidc-confirm-program", true)] {
+        samples.add(sample, Page::Authorization, || {
+            let [name, account, address] = ["Wiki", "p9Qmdm3yT0mXcJ9mUuVZ1g", "ada@example.org"].map(str::to_owned);
+            view! { <ConfirmationPage name account address is_native /> }
+        });
+    }
 }

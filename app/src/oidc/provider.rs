@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{Network, Timestamp, User, UserId};
+use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, UserId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -47,7 +47,13 @@ impl Provider {
         let registry = Arc::new(Registry::new(backend.clone()));
         let keys = Arc::new(SigningKeys::new(backend.clone()));
         let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
-        let grants = Arc::new(Grants::new(backend.clone(), repository.clone(), registry.clone(), logouts.clone()));
+        let grants = Arc::new(Grants::new(
+            backend.clone(),
+            users.clone(),
+            repository.clone(),
+            registry.clone(),
+            logouts.clone(),
+        ));
         Self { backend, users, repository, audit, registry, keys, grants, logouts }
     }
 
@@ -73,13 +79,20 @@ impl Provider {
         if self.is_enabled().await? { self.grants.sweep().await } else { Ok(()) }
     }
 
-    /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. A corrupt record
-    /// is logged and skipped, because another attempt would not help.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
-    pub async fn end_invalid_grants_of(&self, id: UserId) -> Result<(), InternalError> {
-        InternalError::skip_unreadable(self.grants.end_invalid(id).await.map(Some)).map(drop)
+    /// Ends the grants of one account that are no longer valid, and queues their back-channel logouts. The grants of
+    /// each session in `new_proofs` first get its factor. A corrupt record is logged and skipped, because another
+    /// attempt would not help.
+    pub(crate) async fn end_invalid_grants_of(
+        &self,
+        id: UserId,
+        new_proofs: &[(SessionHandle, FactorId)],
+    ) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.grants.end_invalid(id, new_proofs).await.map(Some)).map(drop)
+    }
+
+    /// Tells every application that an account has ever signed in to that all its sessions have ended.
+    pub(crate) async fn log_out_everywhere(&self, id: UserId) -> Result<(), InternalError> {
+        InternalError::skip_unreadable(self.grants.log_out_everywhere(id).await.map(Some)).map(drop)
     }
 
     /// Returns the provider's metadata (OpenID Connect Discovery 1.0 §3, RFC 8414 §2).
@@ -99,6 +112,7 @@ impl Provider {
             "scopes_supported": Scope::ALL.map(Scope::name),
             "claims_supported": claims.split(' ').collect::<Vec<_>>(),
             "acr_values_supported": ([1, 2, 3].map(acr)),
+            "prompt_values_supported": ["none", "login", "select_account"],
             "response_types_supported": ["code"],
             "response_modes_supported": ["query", "form_post"],
             "grant_types_supported": ["authorization_code", "refresh_token"],

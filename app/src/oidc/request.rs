@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use postern_core::model::{Secret, UserId};
-use url::form_urlencoded;
+use url::{Host, Url, form_urlencoded};
 
 use super::application::Application;
 use super::claims::{Scope, Scopes, acr};
@@ -14,12 +14,13 @@ use super::token::Hash;
 use crate::ui::PendingId;
 
 /// The parameters of an authorization request that have an effect.
-const AUTHORIZATION_PARAMETERS: [&str; 13] = [
+const AUTHORIZATION_PARAMETERS: [&str; 14] = [
     "acr_values",
     "client_id",
     "code_challenge",
     "code_challenge_method",
     "id_token_hint",
+    "login_hint",
     "max_age",
     "nonce",
     "prompt",
@@ -139,18 +140,44 @@ pub struct AuthorizationRequest {
     pub(super) max_age: Option<Duration>,
     /// Whether no page may be shown: `prompt=none`.
     pub(super) is_silent: bool,
+    /// Whether the person must choose the account: `prompt=select_account`.
+    pub(super) selects_account: bool,
+    pub(super) confirmation: Confirmation,
     /// The account that `id_token_hint` names.
     pub(super) subject: Option<UserId>,
     /// Set if the request has waited for a sign-in, step-up or enrolment.
     pub(super) pending_id: Option<PendingId>,
 }
 
+/// Whether the person has to agree to a request. Any program on a device can claim to be a native application, so its
+/// requests are never answered without asking (RFC 8252 §8.6).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Confirmation {
+    NotNeeded,
+    Needed,
+    Given,
+}
+
 impl AuthorizationRequest {
+    /// Records that the person has agreed to the request, on a page that names the application and the account.
+    pub fn confirm(&mut self) {
+        self.selects_account = false;
+        if self.is_native() {
+            self.confirmation = Confirmation::Given;
+        }
+    }
+
+    /// Returns whether the response goes to a program on the person's device.
+    pub(super) fn is_native(&self) -> bool {
+        self.confirmation != Confirmation::NotNeeded
+    }
+
     /// Parses everything but `id_token_hint`, which needs the signing keys.
     pub(super) fn parse(
         parameters: &Parameters,
         application: &Application,
         callback: &Callback,
+        issuer: &str,
     ) -> Result<Self, OAuthError> {
         let invalid = |description: &str| InvalidRequest.because(description);
         for (name, code) in [("request", RequestNotSupported), ("request_uri", RequestUriNotSupported)] {
@@ -176,6 +203,7 @@ impl AuthorizationRequest {
         let max_age = parameters.optional("max_age")?.map(|secs| secs.parse().map(Duration::from_secs)).transpose();
         let max_age = max_age.map_err(|_| invalid("max_age must be a number of seconds"))?;
         let acr_values = parameters.optional("acr_values")?.unwrap_or_default().split(' ');
+        let is_native = application.is_public() && leads_to_program(&callback.redirect_uri, issuer);
         Ok(Self {
             redirect_uri: Hash::of(&callback.redirect_uri),
             scopes: parameters.scopes().unwrap_or_else(|| Scope::parse_list("")),
@@ -184,9 +212,24 @@ impl AuthorizationRequest {
             levels: acr_values.filter_map(|value| (1..=3).find(|level| acr(*level) == value)).collect(),
             max_age: if prompts.contains(&"login") { Some(Duration::ZERO) } else { max_age },
             is_silent: prompts == ["none"],
+            selects_account: prompts.contains(&"select_account"),
+            confirmation: if is_native { Confirmation::Needed } else { Confirmation::NotNeeded },
             subject: None,
             pending_id: None,
         })
+    }
+}
+
+/// Returns whether a redirect URI has a private scheme or is on loopback (RFC 8252 §7), and is not the portal's own.
+fn leads_to_program(uri: &str, issuer: &str) -> bool {
+    let Ok(url) = Url::parse(uri) else { return true };
+    match (url.scheme(), url.host()) {
+        ("https", _) => false,
+        ("http", _) if url.origin().ascii_serialization() == issuer => false,
+        ("http", Some(Host::Domain(name))) => name == "localhost" || name.ends_with(".localhost"),
+        ("http", Some(Host::Ipv4(address))) => address.is_loopback(),
+        ("http", Some(Host::Ipv6(address))) => address.is_loopback(),
+        _ => true,
     }
 }
 

@@ -2,16 +2,13 @@
 //! and its back-channel logouts.
 
 use postern_core::engine::RecordKey;
-use postern_core::model::{Secret, Timestamp, UserId, secret};
+use postern_core::model::{GrantId, Secret, Timestamp, UserId, secret};
 use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
 
 use super::application::Application;
 use super::grant::Grant;
 use crate::users;
-
-/// The name of the records of [`grants`].
-pub(super) const GRANTS: &str = "oidc-grants";
 
 const APPLICATIONS: &str = "oidc-application";
 
@@ -27,11 +24,12 @@ pub(super) struct StoredKeys {
 }
 
 /// A queued back-channel logout.
-#[derive(Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub(super) struct LogoutJob {
     pub client_id: String,
     pub account: UserId,
-    pub sid: String,
+    /// `None` ends all sessions of the account.
+    pub sid: Option<String>,
 }
 
 /// A refused request or a failed back-channel logout, as operators see it.
@@ -74,12 +72,12 @@ pub(super) fn logout_job() -> RecordKey<LogoutJob> {
     RecordKey::new(slot(), "oidc-logout")
 }
 
-/// All grants of an account.
-pub(super) fn grants(id: UserId) -> RecordKey<Vec<Grant>> {
-    RecordKey::new(users::tables::slot(id), GRANTS)
+/// A grant. Once it is redeemed, [`users::tables::grant_index`] lists it.
+pub(super) fn grant(account: UserId, id: GrantId) -> RecordKey<Grant> {
+    RecordKey::new(users::tables::slot(account), format_args!("oidc-grant/{id}"))
 }
 
-/// Returns the account whose [`grants`] are in `slot`.
-pub(super) fn owner_of_grants(slot: &str) -> Option<UserId> {
-    Key::new(slot, GRANTS).identity_owner()?.parse().ok()
+/// The window of the authorization codes that an account has got.
+pub(super) fn authorizations(account: UserId) -> Key {
+    Key::new(account, "oidc-authorizations")
 }

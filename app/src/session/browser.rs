@@ -27,7 +27,7 @@ pub fn language(headers: &HeaderMap, https: bool) -> Language {
     chosen.or_else(accepted).unwrap_or_default()
 }
 
-/// Lifetime of the language, device and address cookies.
+/// Lifetime of the language, device, accounts and address cookies.
 pub(super) const COOKIE_MAX_AGE: Duration = Duration::from_hours(365 * 24);
 
 /// How many bytes of `User-Agent` are examined.
@@ -37,9 +37,15 @@ const fn device_cookie_name(https: bool) -> &'static str {
     if https { "__Host-postern-device" } else { "postern-device" }
 }
 
+/// Leaves [`Browser::accounts`] empty, because that cookie is encrypted.
 pub fn from_headers(headers: &HeaderMap, https: bool) -> Browser {
     let agent = headers.get(header::USER_AGENT).and_then(|agent| agent.to_str().ok()).unwrap_or_default();
-    Browser { name: name(agent), devices: devices(headers, https), language: language(headers, https) }
+    Browser {
+        name: name(agent),
+        devices: devices(headers, https),
+        accounts: Vec::new(),
+        language: language(headers, https),
+    }
 }
 
 /// Maximum number of IDs in the device cookie, one per account.

@@ -14,6 +14,7 @@ use serde_json::Value;
 use tower_sessions::session::{Error, Id};
 use tower_sessions::{Expiry, Session as StoredSession};
 
+use super::accounts_cookie::AccountsCookie;
 use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies, tables};
@@ -39,13 +40,22 @@ pub struct Sessions {
     store: Arc<EncryptedSessionStore>,
     users: Users,
     backend: Arc<Backend>,
+    accounts_cookie: AccountsCookie,
     https: bool,
 }
 
 impl Sessions {
     pub fn new(store: EncryptedSessionStore, users: Users, https: bool) -> Self {
         let backend = Arc::clone(&store.backend);
-        Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, users, https }
+        let accounts_cookie = AccountsCookie::new(&backend.lookup, https);
+        Self {
+            submissions: Submissions::new(backend.clone()),
+            store: Arc::new(store),
+            backend,
+            users,
+            accounts_cookie,
+            https,
+        }
     }
 
     /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
@@ -72,7 +82,10 @@ impl Sessions {
             stored: stored.unwrap_or_else(|| self.open(None)),
             presented_ids: ids,
             network,
-            browser: browser::from_headers(headers, self.https),
+            browser: Browser {
+                accounts: self.accounts_cookie.read(headers),
+                ..browser::from_headers(headers, self.https)
+            },
             rotation: IdRotation::default(),
             state: Mutex::new(State { session, ..State::default() }),
             sessions: self,
@@ -245,16 +258,18 @@ impl CurrentSession {
         }
     }
 
-    /// Switches to the signed-in session and sets the device and address cookies.
+    /// Switches to the signed-in session and sets the device, accounts and address cookies.
     ///
     /// # Errors
     ///
     /// Fails if the session cannot be serialised.
-    pub async fn sign_in(&self, SignedIn { session, devices, address, .. }: SignedIn) -> Result<(), InternalError> {
-        let Sessions { backend, https, .. } = &*self.0.sessions;
+    pub async fn sign_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
+        let SignedIn { session, devices, accounts, address, .. } = signed_in;
+        let Sessions { backend, accounts_cookie, https, .. } = &*self.0.sessions;
         let address = address.map(|address| address_cookie::build(&backend.records, &address, *https)).transpose()?;
+        let accounts = accounts_cookie.build(&accounts, &*backend.entropy)?;
         self.update(&session).await?;
-        self.state().cookies.extend(address.into_iter().chain([browser::device_cookie(&devices, *https)]));
+        self.state().cookies.extend(address.into_iter().chain([accounts, browser::device_cookie(&devices, *https)]));
         metrics::count_session_start(session.kind);
         Ok(())
     }
@@ -293,6 +308,24 @@ impl CurrentSession {
         {
             self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
         }
+        Ok(())
+    }
+
+    /// Signs the browser out wherever it has signed in before its current session, and removes its list of accounts.
+    /// `application` has asked for it.
+    pub(crate) async fn end_earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+        application: Option<&str>,
+    ) -> Result<(), InternalError> {
+        let Sessions { users, accounts_cookie, .. } = &*self.0.sessions;
+        if context.browser.accounts.is_empty() {
+            return Ok(());
+        }
+        for (id, device) in users.earlier_sign_ins(context).await? {
+            users.sign_out_without_session(id, device, context.network, application).await?;
+        }
+        self.set_cookie(accounts_cookie.removal());
         Ok(())
     }
 

@@ -3,6 +3,7 @@
 //! Handlers extract an [`ActiveSession`], and the server calls [`LazySession::commit`] after them. Handlers never
 //! rotate the id or set the cookie themselves. See `docs/decisions/sessions.md`.
 
+mod accounts_cookie;
 pub(crate) mod address_cookie;
 pub mod browser;
 pub mod cookies;

@@ -70,3 +70,8 @@ pub(super) fn submitter(lookup: &LookupKey, session_id: &str) -> RecordKey<Sessi
 pub(super) fn address_cookie() -> RecordKey<EmailAddress> {
     RecordKey::new("browser", "address-cookie")
 }
+
+/// The associated data of the accounts cookie.
+pub(super) fn accounts_cookie() -> Key {
+    Key::new("browser", "accounts-cookie")
+}

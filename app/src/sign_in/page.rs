@@ -13,7 +13,7 @@ use crate::session::address_cookie;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
-use crate::ui::{ReturnAddress, return_application};
+use crate::ui::{Destination, ReturnAddress, return_application};
 use crate::users::SignedIn;
 use data_encoding::BASE64URL_NOPAD;
 use http::header;
@@ -75,7 +75,17 @@ async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyVi
     }
     let has_factors = request.state().await?.enrolled().any(is_second_factor);
     let remembered = remembered_address(request, sign_in).await?;
+    let flash = match login_hint().filter(|_| address.is_none() && flash.refusal().is_none()) {
+        Some(hint) => flash.with(field!(SendCode.address), hint),
+        None => flash,
+    };
     Ok(address_step(&flash, remembered, sign_in.is_sign_up_open(), has_factors, &request.app.origin, now))
+}
+
+/// Returns the address that the application expects, if one has sent the browser here.
+fn login_hint() -> Option<String> {
+    let Destination::Authorization(pending) = ReturnAddress::current()?.destination else { return None };
+    pending.login_hint().map(|address| address.to_string())
 }
 
 /// Returns the address with which this browser last signed in, as long as that account knows the browser.

@@ -10,16 +10,17 @@ use crate::session::Notes;
 use crate::users::records::RecoveryTicket;
 use crate::users::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
-    Recipient, SessionState, SignedIn, UserEdit, UserRepository, Users, VerificationRequest, accept_invitation,
-    address_factor, address_of, has_address, is_upheld, log_result, restored_address, session_origin, tables,
+    Recipient, SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest,
+    accept_invitation, address_factor, address_of, has_address, is_upheld, log_result, restored_address,
+    session_origin, tables,
 };
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND as EMAIL, Purpose, STRENGTH};
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::{
-    Code, DeviceId, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof, Refusal,
-    Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
+    Code, DeviceHandle, EmailAddress, EventKind, FactorKind, FactorRecord, FactorStrength, PendingSignIn, Proof,
+    Refusal, Session, SessionContext, SessionEntry, SessionOrigin, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
@@ -51,7 +52,7 @@ struct EmailSignIn<'a> {
     address: &'a EmailAddress,
     /// The account's `sign_in_epoch` when the code was verified.
     epoch: u64,
-    device: DeviceId,
+    device: SignInDevice,
     link: Option<RecoveryTicket>,
 }
 
@@ -155,7 +156,7 @@ impl SignIn {
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
         let signed_in_context = self.users.account_context(context, found.id, now);
-        let device = self.users.new_device(found.id);
+        let device = self.users.new_device(found.id, &found.user, &context.browser);
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, link };
         let mut tx = self.backend.begin();
         let is_new = loop {
@@ -178,13 +179,14 @@ impl SignIn {
         attempt: &EmailSignIn<'_>,
     ) -> Result<bool> {
         let context = attempt.context;
+        let device = attempt.device.handle;
         let is_recovery = match &attempt.link {
             Some(ticket) => is_valid_link(tx, ticket, user).await?,
             None => false,
         };
         let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
-        let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context) });
-        let entry = SessionEntry { origin, ..session_entry(context, user.find_by_kind(&EMAIL), tx.now)? };
+        let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context, device) });
+        let entry = SessionEntry { origin, ..session_entry(context, device, user.find_by_kind(&EMAIL), tx.now)? };
         let new_session = NewAccountSession::new(entry, attempt.epoch, attempt.device);
         // Recheck, because a second factor may have been added or the email address changed concurrently.
         let may_sign_in = !is_remembered || self.trusts_browser(user, context, tx.now);
@@ -215,14 +217,14 @@ impl SignIn {
     async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         let id: UserId = self.backend.entropy.id();
         let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id);
+        let device = self.users.new_device(id, &User::default(), &context.browser);
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.users.create(&mut tx, id);
             let UserEdit { user, effects, .. } = &mut edit;
             user.account = Some(self.users.admit(&mut tx, id, &address, context.browser.language).await?);
             user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-            let entry = session_entry(&signed_in_context, user.find_by_kind(&EMAIL), now)?;
+            let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
             self.users.open_session(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
             // Replaces the notification about a new browser.
             effects.notifications.clear();
@@ -265,10 +267,10 @@ impl SignIn {
         let now = self.backend.now();
         let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let signed_in_context = self.users.account_context(context, pending.user, now);
-        let device = self.users.new_device(pending.user);
+        let device = self.users.new_device(pending.user, &user, &context.browser);
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
-        let entry = session_entry(&signed_in_context, email, pending.proved_at)?;
+        let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;
         // After a recovery code, the account page has more urgent things to say.
         let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
         let new_session = NewAccountSession {
@@ -439,11 +441,12 @@ async fn is_valid_link(tx: &mut Transaction<'_>, ticket: &RecoveryTicket, user: 
 /// Builds the session entry for the account record, marking the email factor as verified.
 fn session_entry(
     signed_in_context: &SessionContext,
+    device: DeviceHandle,
     email: Option<&FactorRecord>,
     proved_at: Timestamp,
 ) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
-    let origin = Some(session_origin(signed_in_context));
+    let origin = Some(session_origin(signed_in_context, device));
     Ok(SessionEntry {
         handle: signed_in_context.session.handle,
         proofs: vec![Proof::new(email.id, STRENGTH, proved_at)],

@@ -10,9 +10,10 @@ pub fn routes() -> Routes {
         .page(Page::SignOut, load_sign_out_page)
         .sign_in_steps()
         .public_page(Page::SessionEnded, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
+        .form::<SignOut>(Page::SignIn, &[])
+        .without_expiry()
         .form_with::<BeginSession>(SessionPolicy::Optional)
         .form::<EndSession>(Page::SessionEnded, &[])
-        .form::<SignOut>(Page::SignIn, &[])
 }
 
 /// Asks for confirmation, because any site can link here.
@@ -20,19 +21,24 @@ async fn load_sign_out_page() -> UiResult {
     let request = request()?;
     let address = if request.context.is_signed_in() { request.state().await?.address()? } else { None };
     let address = address.map(|address| address.to_string());
-    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address /> }))
+    let has_timed_out = address.is_none() && request.has_earlier_sign_ins().await?;
+    Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address has_timed_out /> }))
 }
 
 /// `address` is that of the account, or `None` if nobody is signed in. `action` and `hidden` replace the form.
 #[component]
 pub fn SignOutPage(
     address: Option<String>,
+    /// Whether the browser has no session, but may still be signed in to applications.
+    #[prop(optional)]
+    has_timed_out: bool,
     #[prop(default = SignOut::PATH)] action: &'static str,
     #[prop(optional)] hidden: Vec<(&'static str, String)>,
 ) -> impl IntoView {
-    let content = if let Some(address) = address {
+    let signed_in = address.map(|address| t!("gate-signed-in-as", address = address));
+    let content = if let Some(lede) = signed_in.or_else(|| has_timed_out.then(|| t!("sign-out-timed-out"))) {
         view! {
-            <Heading title=t!("layout-sign-out") lede=t!("gate-signed-in-as", address = address) />
+            <Heading title=t!("layout-sign-out") lede />
             <Card>
                 <p>{t!("sign-out-effect")}</p>
                 <ButtonForm action label=t!("layout-sign-out") hidden />
@@ -68,6 +74,8 @@ async fn end_session() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "sign-out", protocol = HtmlForm)]
 async fn sign_out() -> UiResult {
-    request()?.start_over().await?;
+    let request = request()?;
+    request.session.end_earlier_sign_ins(&request.context, None).await?;
+    request.start_over().await?;
     Ok(Reply::done(Outcome::SignedOut, Page::SignIn).signed_out())
 }

@@ -105,6 +105,11 @@ impl RequestContext {
         self.app.notes.delete(&self.context, FLASH_KEY).await
     }
 
+    /// Returns whether the browser is signed in anywhere apart from its current session.
+    pub(crate) async fn has_earlier_sign_ins(&self) -> Result<bool, InternalError> {
+        Ok(!self.app.users.earlier_sign_ins(&self.context).await?.is_empty())
+    }
+
     /// Ends this session and returns the context for a new anonymous session.
     pub(crate) async fn start_over(&self) -> Result<Self> {
         self.app.users.end_session(&self.context).await?;

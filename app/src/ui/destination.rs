@@ -1,6 +1,6 @@
 //! What a return address can lead to.
 
-use postern_core::model::Timestamp;
+use postern_core::model::{EmailAddress, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::path::Page;
@@ -23,6 +23,17 @@ pub struct PendingAuthorization {
     /// The request's parameters, URL-encoded.
     pub query: String,
     pub requested_at: Timestamp,
+    /// Whether `prompt=select_account` is answered, on the page that asks or by a sign-in.
+    #[serde(default)]
+    pub is_account_selected: bool,
+}
+
+impl PendingAuthorization {
+    /// Returns the request's `login_hint`, if it is an address.
+    pub fn login_hint(&self) -> Option<EmailAddress> {
+        let (_, hint) = url::form_urlencoded::parse(self.query.as_bytes()).find(|(name, _)| name == "login_hint")?;
+        hint.parse().ok()
+    }
 }
 
 /// Random bytes by which a [`PendingAuthorization`] is recognised once it has been completed.

@@ -11,7 +11,7 @@ use postern_core::port::Key;
 const SLOTS: usize = 1024;
 
 /// Maximum size of a cached record in bytes.
-const MAX_BYTES: usize = 4096;
+const MAX_BYTES: usize = 8192;
 
 /// A direct-mapped cache of decrypted records: keys that hash to the same slot evict each other.
 pub(crate) struct RecordCache<T> {

@@ -31,21 +31,40 @@ pub(crate) struct Derived {
     pub(super) row: Option<PersonRow>,
     pub(super) is_administrator: bool,
     pub(super) has_grants: bool,
+    /// The factors that each session has proved.
+    pub(super) proofs: Vec<(SessionHandle, FactorId)>,
+    pub(super) disabled_at: Option<Timestamp>,
+    pub(super) last_report: Option<ChangeNumber>,
     pub(super) has_role: bool,
     pub(super) last_withdrawal: Option<ChangeNumber>,
 }
 
 impl Derived {
     pub(super) fn of(user: &User, now: Timestamp) -> Self {
-        let mut origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
+        let account = user.account.as_ref();
+        let proofs = user.sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
         Self {
             unique_keys: UniqueKeys::of(user, now),
             row: PersonRow::of(user),
             is_administrator: user.is_administrator(),
-            has_grants: origins.any(|origin| origin.grants_until.is_some()),
+            has_grants: account.is_some_and(|account| account.has_grants),
+            proofs: proofs.collect(),
+            disabled_at: account.and_then(|account| account.disabled_at),
+            last_report: account.and_then(|account| account.changes.last_report()),
             has_role: user.role().is_some(),
-            last_withdrawal: user.account.as_ref().and_then(|account| account.changes.last_withdrawal()),
+            last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),
         }
+    }
+
+    /// Returns the proofs that were added since `before`, without those of new sessions, which have no grants yet.
+    pub(super) fn proofs_since(&self, before: &Self) -> Vec<(SessionHandle, FactorId)> {
+        let existed = |session: SessionHandle| before.proofs.iter().any(|(other, _)| *other == session);
+        self.proofs.iter().copied().filter(|proof| existed(proof.0) && !before.proofs.contains(proof)).collect()
+    }
+
+    /// Returns whether the account was disabled or reported since `before`.
+    pub(super) fn is_locked_since(&self, before: &Self) -> bool {
+        (self.disabled_at.is_some() && before.disabled_at.is_none()) || self.last_report != before.last_report
     }
 }
 

@@ -6,7 +6,7 @@
 //! | `repository`, `cache`, `people` | reading users, and the list of people |
 //! | `service`, `edit`, `effects` | changing a user in one commit, with its events and emails |
 //! | `unique`, `user_names`, `rebuild` | the addresses, keys and names that only one account can have |
-//! | `admission`, `sessions`, `factors`, `verification`, `delivery` | the use cases that features share |
+//! | `admission`, `sessions`, `devices`, `factors`, `verification`, `delivery` | the use cases that features share |
 //! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
 //!
 //! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
@@ -16,6 +16,7 @@ mod activity;
 mod admission;
 mod cache;
 mod delivery;
+mod devices;
 mod edit;
 mod effects;
 mod factors;
@@ -37,6 +38,7 @@ pub use admission::Invitee;
 pub(crate) use admission::{accept_invitation, is_valid_invitation};
 pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
+pub(crate) use devices::SignInDevice;
 pub(crate) use edit::UserEdit;
 pub use factors::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
 pub(crate) use people::AccountFilter;

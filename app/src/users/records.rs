@@ -1,10 +1,13 @@
 //! The records that accompany accounts.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use postern_core::assurance;
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::has_second_factor;
 use postern_core::model::{
-    ChangeNumber, EmailAddress, FactorStrength, GroupName, RecoveryLink, Timestamp, User, UserId,
+    ChangeNumber, DeviceHandle, EmailAddress, FactorId, FactorStrength, GrantId, GroupName, RecoveryLink,
+    SessionHandle, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
@@ -114,10 +117,60 @@ pub(crate) struct FollowUp {
     pub account: UserId,
     /// Whether OpenID Connect grants may have ended.
     pub ends_grants: bool,
+    /// The factors that sessions have proved for the first time. Their grants depend on these from now on.
+    #[serde(default)]
+    pub new_proofs: Vec<(SessionHandle, FactorId)>,
+    /// Whether every application is told to end all sessions of the account.
+    #[serde(default)]
+    pub logs_out_everywhere: bool,
     /// Whether invitations that the account has sent may have become void.
     pub withdraws_invitations: bool,
     /// Set if a change of address was reverted, which suspends the API keys that were issued since.
     pub restored_since: Option<ChangeNumber>,
+}
+
+/// Lists the redeemed OpenID Connect grants of an account. One that has expired stays listed until it is looked for.
+#[derive(Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct GrantIndex {
+    /// The grants by device and client id.
+    devices: BTreeMap<DeviceHandle, BTreeMap<String, Vec<GrantId>>>,
+    /// Every application that the account has ever signed in to.
+    pub client_ids: BTreeSet<String>,
+}
+
+impl GrantIndex {
+    /// Returns an index without grants.
+    pub fn with_client_ids(client_ids: BTreeSet<String>) -> Self {
+        Self { devices: BTreeMap::new(), client_ids }
+    }
+
+    pub fn has_device(&self, device: DeviceHandle) -> bool {
+        self.devices.contains_key(&device)
+    }
+
+    /// Returns the grants of one device or of all, for one application or for all.
+    pub fn select(&self, device: Option<DeviceHandle>, client_id: Option<&str>) -> Vec<GrantId> {
+        let devices = self.devices.iter().filter(|(handle, _)| device.is_none_or(|device| device == **handle));
+        let applications = devices.flat_map(|(_, applications)| applications);
+        let selected = applications.filter(|(id, _)| client_id.is_none_or(|client_id| client_id == *id));
+        selected.flat_map(|(_, grants)| grants).copied().collect()
+    }
+
+    pub fn insert(&mut self, device: DeviceHandle, client_id: &str, grant: GrantId) {
+        self.devices.entry(device).or_default().entry(client_id.to_owned()).or_default().push(grant);
+        self.client_ids.insert(client_id.to_owned());
+    }
+
+    /// Removes the grants that `is_kept` does not select. Their applications are still remembered.
+    pub fn retain(&mut self, is_kept: impl Fn(&GrantId) -> bool) {
+        self.devices.retain(|_, applications| {
+            applications.retain(|_, grants| {
+                grants.retain(&is_kept);
+                !grants.is_empty()
+            });
+            !applications.is_empty()
+        });
+    }
 }
 
 /// The contents of a recovery link.

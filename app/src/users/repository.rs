@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::cache::RecordCache;
+use super::records::GrantIndex;
 use super::state::has_address;
 use super::tables;
 use super::unique::credentials;
@@ -57,6 +58,11 @@ impl UserRepository {
             accounts.extend(user.map(|user| FoundAccount { id, user }));
         }
         Ok(accounts)
+    }
+
+    pub(crate) async fn grant_index(&self, id: UserId) -> Result<GrantIndex, InternalError> {
+        let index = self.backend.records.load(&tables::grant_index(id), self.backend.now()).await?;
+        Ok(index.map(|(index, _)| index).unwrap_or_default())
     }
 
     /// Decrypts a record that the caller has loaded.

@@ -115,6 +115,7 @@ impl Users {
     }
 
     /// Adds a changed user to the transaction, with its unique keys, its row in the list of people and its effects.
+    /// Drops the sessions that have timed out.
     ///
     /// # Errors
     /// Refuses an address or a security key of another account, and an action that the session repeats too often.
@@ -125,13 +126,24 @@ impl Users {
         if let Some(account) = &mut user.account {
             account.last_active_at = Some(tx.now);
             expires_at = None;
+            let timeouts = self.backend.settings.session_timeouts;
+            user.sessions.retain(|session| session.origin.as_ref().is_some_and(|it| timeouts.is_live(it, tx.now)));
         }
         let after = Derived::of(&user, tx.now);
         self.stage_derived(tx, id, &before, &after).await?;
         let only_adds = |event: &AuditEvent| matches!(event.action, Action::SignedIn | Action::ApplicationOpened);
-        let ends_grants = before.has_grants && !effects.audit.iter().all(only_adds);
-        let withdraws_invitations = before.has_role && before.last_withdrawal != after.last_withdrawal;
-        self.stage_follow_up(tx, &FollowUp { account: id, ends_grants, withdraws_invitations, restored_since })?;
+        let new_proofs = after.proofs_since(&before);
+        let is_locked = after.is_locked_since(&before);
+        let affects_grants = is_locked || !new_proofs.is_empty() || !effects.audit.iter().all(only_adds);
+        let follow_up = FollowUp {
+            account: id,
+            ends_grants: before.has_grants && affects_grants,
+            new_proofs,
+            logs_out_everywhere: before.has_grants && is_locked,
+            withdraws_invitations: before.has_role && before.last_withdrawal != after.last_withdrawal,
+            restored_since,
+        };
+        self.stage_follow_up(tx, &follow_up)?;
         tx.put(&tables::user(id), &user, expires_at)?;
         Ok(effects.stage(tx)?)
     }
@@ -153,6 +165,8 @@ impl Users {
         let follow_up = FollowUp {
             account: id,
             ends_grants: before.has_grants,
+            new_proofs: Vec::new(),
+            logs_out_everywhere: before.has_grants,
             withdraws_invitations: before.has_role,
             restored_since: None,
         };

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::activity::{AuthEvent, log};
+use super::devices::SignInDevice;
 use super::edit::UserEdit;
 use super::effects::Effects;
 use super::repository::FoundAccount;
@@ -17,9 +18,9 @@ use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::metrics;
 use postern_core::model::{
-    ActionCounts, DeviceId, EmailAddress, EventKind, FactorStrength, FormerAddress, Network, OpenedApplications,
-    PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle, SessionKind, SessionOrigin,
-    Timestamp, TrustedBrowser, User, UserId,
+    ActionCounts, DeviceHandle, DeviceId, EmailAddress, EventKind, FactorStrength, FormerAddress, Network,
+    OpenedApplications, PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle,
+    SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User, UserId,
 };
 use postern_core::port::{Count, Expect, Window};
 use postern_core::rules::level::Level;
@@ -36,8 +37,7 @@ pub struct NewAccountSession {
     pub entry: SessionEntry,
     /// The account's `sign_in_epoch` when the email code was verified. If it has changed, the session is not opened.
     pub epoch: u64,
-    /// The ID to store in the browser's device cookie.
-    pub device: DeviceId,
+    pub device: SignInDevice,
     /// Whether this is a passkey-only sign-in.
     pub by_passkey: bool,
     /// Whether to trust this browser, so that later sign-ins skip the second factor.
@@ -50,7 +50,7 @@ pub struct NewAccountSession {
 
 impl NewAccountSession {
     /// Returns a session for a sign-in by email code, with or without a second factor.
-    pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
+    pub const fn new(entry: SessionEntry, epoch: u64, device: SignInDevice) -> Self {
         Self {
             entry,
             epoch,
@@ -62,12 +62,12 @@ impl NewAccountSession {
         }
     }
 
-    /// Returns `false` if the pending sign-in was revoked or a factor it verified has since been removed.
+    /// Returns `false` if the sign-in was revoked, its device signed out, or a factor it verified removed.
     pub fn is_valid(&self, user: &User) -> bool {
         let epoch = user.sign_in_epoch();
         let restored = self.restored_address.as_ref().map(|former| former.record.id);
         let has_factor = |proof: &Proof| user.factor(proof.factor).is_some() || Some(proof.factor) == restored;
-        epoch == Some(self.epoch) && self.entry.proofs.iter().all(has_factor)
+        epoch == Some(self.epoch) && !user.is_signed_out(self.device.handle) && self.entry.proofs.iter().all(has_factor)
     }
 }
 
@@ -78,6 +78,8 @@ pub struct SignedIn {
     pub session: Session,
     /// IDs for the device cookie, with this account's ID first.
     pub devices: Vec<DeviceId>,
+    /// The entries for the accounts cookie, with this sign-in first.
+    pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The address that the user entered, for the browser to remember. `None` after a sign-in with a passkey.
     pub address: Option<EmailAddress>,
     /// Whether the sign-in created the account.
@@ -321,13 +323,14 @@ impl Users {
         now: Timestamp,
     ) -> (SessionContext, NewAccountSession) {
         let signed_in_context = self.account_context(context, found.id, now);
+        let device = self.new_device(found.id, &found.user, &context.browser);
         let entry = SessionEntry {
             handle: signed_in_context.session.handle,
             proofs: Vec::new(),
-            origin: Some(session_origin(&signed_in_context)),
+            origin: Some(session_origin(&signed_in_context, device.handle)),
         };
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
-        let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
+        let new_session = NewAccountSession::new(entry, epoch, device);
         (signed_in_context, NewAccountSession { by_passkey: true, ..new_session })
     }
 
@@ -347,14 +350,6 @@ impl Users {
         };
         let is_valid = epoch == Some(pending.epoch) && owns_address;
         Ok(is_valid.then_some((pending, user)))
-    }
-
-    /// Generates a device ID. The first four bytes are a keyed hash of the account ID, so the server can replace the
-    /// account's previous ID in the cookie without revealing the account.
-    pub(crate) fn new_device(&self, account: UserId) -> DeviceId {
-        let mut bytes: [u8; 16] = self.backend.entropy.id();
-        bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[account.as_bytes()])[..4]);
-        DeviceId::from(bytes)
     }
 
     /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
@@ -378,39 +373,30 @@ impl Users {
         }
         let now = effects.now;
         let timeouts = self.backend.settings.session_timeouts;
-        user.sessions.retain(|session| session.origin.as_ref().is_some_and(|origin| timeouts.is_listed(origin, now)));
+        let device = new_session.device;
+        // A device has one session, so that somebody with a copy of its cookies cannot hide in the owner's entry.
+        let is_kept = |origin: &SessionOrigin| timeouts.is_live(origin, now) && origin.device != device.handle;
+        user.sessions.retain(|session| session.origin.as_ref().is_some_and(is_kept));
         user.add_session(new_session.entry.clone());
-        for SessionEntry { handle, origin, .. } in &mut user.sessions {
-            let Some(origin) = origin else { continue };
-            let is_same_browser =
-                origin.device.is_some_and(|device| signed_in_context.browser.devices.contains(&device));
-            if is_same_browser || *handle == new_session.entry.handle {
-                origin.device = Some(new_session.device);
-            }
-        }
         let surplus = user.sessions.len().saturating_sub(limits::MAX_SESSIONS);
-        // Sessions that have timed out go first, and of those the ones whose grants end soonest.
-        let rank = |origin: &SessionOrigin| {
-            let is_live = timeouts.is_live(origin, now);
-            (is_live, origin.grants_until.filter(|_| !is_live), origin.seen_at)
-        };
-        user.sessions.sort_by_key(|session| session.origin.as_ref().map(rank));
+        user.sessions.sort_by_key(|session| session.origin.as_ref().map(|origin| origin.seen_at));
         user.sessions.drain(..surplus);
         let Some(account) = &mut user.account else { return Ok(()) };
         account.last_sign_in = now;
         account.was_offered_passkey |= new_session.offers_passkey;
-        account.trusted_browsers.renew(&signed_in_context.browser.devices, new_session.device, now);
+        account.trusted_browsers.renew(&signed_in_context.browser.devices, device.id, device.handle, now);
         if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
                 session: new_session.entry.handle,
-                device: new_session.device,
+                device: device.id,
+                handle: Some(device.handle),
                 browser: signed_in_context.browser.name.clone(),
                 since: now,
                 last_used: now,
                 expires_at: now + ttl,
             });
         }
-        let is_new = account.renew_device(&signed_in_context.browser.devices, new_session.device);
+        let is_new = account.renew_device(&signed_in_context.browser.devices, device.id);
         if is_new {
             effects.notify(user, signed_in_context, &AccountChange::SignedIn)?;
         }
@@ -422,7 +408,7 @@ impl Users {
         &self,
         context: &SessionContext,
         signed_in_context: &SessionContext,
-        device: DeviceId,
+        device: SignInDevice,
         now: Timestamp,
     ) -> SignedIn {
         if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
@@ -435,32 +421,43 @@ impl Users {
             };
             metrics::best_effort("visitor cleanup", purged);
         }
-        let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device));
-        let devices = std::iter::once(device).chain(others.copied()).collect();
+        let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device.id));
+        let devices = std::iter::once(device.id).chain(others.copied()).collect();
+        let current = (signed_in_context.session.user, device.handle);
+        let earlier = signed_in_context.browser.accounts.iter().copied().filter(|other| *other != current);
         SignedIn {
             session: signed_in_context.session.clone(),
             devices,
+            accounts: std::iter::once(current).chain(earlier).collect(),
             address: None,
             is_new: false,
             offers_passkey: false,
         }
     }
 
-    /// Removes this session from the account, with earlier ones of its browser that only grants have kept. The caller
-    /// deletes the session's own record.
+    /// Ends this session and the grants of its browser. The caller deletes the session's own record.
     ///
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, context: &SessionContext) -> Result<()> {
+        self.leave(context, true).await
+    }
+
+    /// Ends this session so that another account can sign in. Applications stay signed in.
+    pub(crate) async fn switch_account(&self, context: &SessionContext) -> Result<()> {
+        self.leave(context, false).await?;
+        metrics::count_session_end(context.session.kind);
+        Ok(())
+    }
+
+    async fn leave(&self, context: &SessionContext, ends_grants: bool) -> Result<()> {
         let now = self.backend.now();
+        let handle = context.session.handle;
         self.update(context, |user, effects| {
-            let device = user.session_origin(context.session.handle).and_then(|origin| origin.device);
-            let is_left_behind = |origin: &SessionOrigin| {
-                origin.device == device && !self.backend.settings.session_timeouts.is_live(origin, now)
-            };
-            user.sessions.retain(|session| {
-                session.handle != context.session.handle && !session.origin.as_ref().is_some_and(is_left_behind)
-            });
+            match user.session_origin(handle).map(|origin| origin.device) {
+                Some(device) if ends_grants => user.sign_out_device(device),
+                _ => user.sessions.retain(|session| session.handle != handle),
+            }
             Ok(effects.log(user, context, &EMAIL, EventKind::SignedOut)?)
         })
         .await?;
@@ -483,7 +480,7 @@ pub(crate) fn restored_address(pending: &PendingSignIn, user: &User, now: Timest
 }
 
 /// Returns the start time, browser and network of a session, for the account's record.
-pub(crate) fn session_origin(signed_in_context: &SessionContext) -> SessionOrigin {
+pub(crate) fn session_origin(signed_in_context: &SessionContext, device: DeviceHandle) -> SessionOrigin {
     let at = signed_in_context.session.started_at;
     let browser = signed_in_context.browser.name.clone();
     let network = signed_in_context.network.to_string();
@@ -495,8 +492,7 @@ pub(crate) fn session_origin(signed_in_context: &SessionContext) -> SessionOrigi
         is_remembered: false,
         is_recovery: false,
         opened: OpenedApplications::default(),
-        grants_until: None,
-        device: None,
+        device,
         generation: signed_in_context.session.generation,
         actions: ActionCounts::default(),
     }

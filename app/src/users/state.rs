@@ -6,8 +6,8 @@ pub use postern_core::factor::email_code::address_of;
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes, security_key};
 use postern_core::model::{
-    Account, EmailAddress, FactorId, FactorKind, FactorRecord, FactorStrength, Refusal, Session, SessionContext,
-    SessionEntry, SessionHandle, SessionOrigin, Timestamp, User,
+    Account, DeviceHandle, EmailAddress, FactorId, FactorKind, FactorRecord, FactorStrength, Refusal, Session,
+    SessionContext, SessionEntry, SessionHandle, SessionOrigin, Timestamp, User,
 };
 use postern_core::rules::level::Level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
@@ -111,10 +111,15 @@ impl SessionState {
         second_factors.all(|proof| proof.factor == factor) && self.verified_at(factor).is_some()
     }
 
-    /// Returns the account's sessions that are live or still have grants, most recently used first.
+    /// Returns the browser of a signed-in session.
+    pub fn device(&self) -> Option<DeviceHandle> {
+        self.user.session_origin(self.session.handle).map(|origin| origin.device)
+    }
+
+    /// Returns the account's live sessions, most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
         let entries = self.user.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
-        let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_listed(origin, self.now)).collect();
+        let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
         listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         listed
     }

@@ -10,10 +10,13 @@ use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Ti
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 use postern_core::seal::LookupKey;
 
-use super::records::{AddressEntry, CredentialEntry, FollowUp, PeopleCursor, PersonRow, RecoveryTicket};
+use super::records::{AddressEntry, CredentialEntry, FollowUp, GrantIndex, PeopleCursor, PersonRow, RecoveryTicket};
 
 /// The name of user records.
 pub const USER: &str = "user";
+
+/// The name of the records of [`grant_index`].
+pub(crate) const GRANT_INDEX: &str = "grant-index";
 
 /// The retention and the capacity of the log of [`deletions`].
 pub(crate) const DELETIONS_LIMITS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
@@ -34,6 +37,11 @@ pub fn owner(key: &Key) -> Option<UserId> {
 /// A visitor or an account.
 pub fn user(id: UserId) -> RecordKey<User> {
     RecordKey::new(slot(id), USER)
+}
+
+/// The list of an account's OpenID Connect grants. The follow-up of the account's deletion removes it.
+pub(crate) fn grant_index(id: UserId) -> RecordKey<GrantIndex> {
+    RecordKey::new(slot(id), GRANT_INDEX)
 }
 
 /// The attempt counter of a kind of factor.

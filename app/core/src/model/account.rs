@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    AppPassword, ChangeHistory, ChangeNumber, DeviceId, EmailAddress, FactorId, FactorRecord, FactorState,
-    FactorStrength, GroupName, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
+    AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, EmailAddress, FactorId, FactorRecord,
+    FactorState, FactorStrength, GroupName, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -22,6 +22,9 @@ const MAX_ADDRESS_HISTORY: usize = 16;
 
 /// How many removed security keys an account remembers. The oldest is evicted first.
 const MAX_REMOVED_CREDENTIALS: usize = 20;
+
+/// How many signed-out devices can wait for the deletion of their grants. One more ends all grants.
+const MAX_SIGNED_OUT_DEVICES: usize = 32;
 
 /// How long an email address change can be undone.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
@@ -68,6 +71,15 @@ pub struct Account {
     pub recovery_link: Option<RecoveryLink>,
     /// Incremented to invalidate all pending sign-ins and OpenID Connect grants.
     pub sign_in_epoch: u64,
+    /// Incremented to invalidate the grants of sign-ins that skipped the second factor in a trusted browser.
+    #[serde(default)]
+    pub trust_epoch: u64,
+    /// Whether the account has ever authorised an application with OpenID Connect.
+    #[serde(default)]
+    pub has_grants: bool,
+    /// The devices whose grants have ended, until those are deleted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub signed_out_devices: Vec<DeviceHandle>,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
     /// Operator-assigned groups, sorted. Passed to applications in forward auth responses.
@@ -171,6 +183,9 @@ impl Account {
             removed_credentials: Vec::new(),
             recovery_link: None,
             sign_in_epoch: 0,
+            trust_epoch: 0,
+            has_grants: false,
+            signed_out_devices: Vec::new(),
             changes: ChangeHistory::default(),
             groups: Vec::new(),
             former_addresses: Vec::new(),
@@ -248,6 +263,24 @@ impl Account {
     /// Ends every pending sign-in and OpenID Connect grant.
     pub const fn end_sign_ins(&mut self) {
         self.sign_in_epoch += 1;
+    }
+
+    /// Like [`Self::end_sign_ins`], and skips the epochs that the account may have reached since its backup was made.
+    pub fn end_sign_ins_after_restore(&mut self, now: Timestamp) {
+        self.end_sign_ins();
+        self.sign_in_epoch = self.sign_in_epoch.max(now.as_millis().try_into().unwrap_or_default());
+    }
+
+    pub(super) fn end_grants_of(&mut self, device: DeviceHandle) {
+        if !self.has_grants || self.signed_out_devices.contains(&device) {
+            return;
+        }
+        if self.signed_out_devices.len() < MAX_SIGNED_OUT_DEVICES {
+            self.signed_out_devices.push(device);
+        } else {
+            self.end_sign_ins();
+            self.signed_out_devices.clear();
+        }
     }
 
     /// Revokes all tokens for the admin API.

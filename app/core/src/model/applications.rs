@@ -14,15 +14,23 @@ pub struct OpenedApplications(Vec<u64>);
 impl OpenedApplications {
     /// Adds an application. Returns whether it is new.
     pub fn insert(&mut self, name: &str) -> bool {
-        let digest = Sha256::digest(name);
-        let hash = u64::from_be_bytes(std::array::from_fn(|index| digest[index]));
-        if self.0.contains(&hash) {
+        if self.contains(name) {
             return false;
         }
         self.0.drain(..self.0.len().saturating_sub(MAX_APPLICATIONS - 1));
-        self.0.push(hash);
+        self.0.push(hash(name));
         true
     }
+
+    /// Returns whether an application is remembered.
+    pub fn contains(&self, name: &str) -> bool {
+        self.0.contains(&hash(name))
+    }
+}
+
+fn hash(name: &str) -> u64 {
+    let digest = Sha256::digest(name);
+    u64::from_be_bytes(std::array::from_fn(|index| digest[index]))
 }
 
 #[cfg(test)]

@@ -108,6 +108,11 @@ impl ChangeHistory {
         self.withdrawals.last().map(|period| period.end)
     }
 
+    /// Returns the change number of the latest report.
+    pub fn last_report(&self) -> Option<ChangeNumber> {
+        self.reports.first().map(|report| report.issued)
+    }
+
     /// Returns whether the change with this number, or a later one, was a report.
     pub fn has_report_since(&self, change: ChangeNumber) -> bool {
         self.reports.iter().any(|report| report.issued >= change)

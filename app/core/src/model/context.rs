@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, EmailAddress, FactorId, Language, Refusal, SessionHandle, Timestamp, UserId};
+use super::{DeviceHandle, DeviceId, EmailAddress, FactorId, Language, Refusal, SessionHandle, Timestamp, UserId};
 
 /// A browser session. Stored encrypted and keyed by a hash of the session id, which is never stored.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -146,6 +146,8 @@ pub struct Browser {
     pub name: BrowserName,
     /// The ids from the device cookie, at most one per account.
     pub devices: Vec<DeviceId>,
+    /// The accounts that it has signed in to since its last sign-out, each with its handle there, newest first.
+    pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The preferred language for pages, and for emails to recipients without an account.
     pub language: Language,
 }

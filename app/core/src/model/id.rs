@@ -106,6 +106,11 @@ id! {
 }
 
 id! {
+    /// Names a browser or a program within its account. Unlike a [`DeviceId`], it survives sign-ins. Not a credential.
+    DeviceHandle
+}
+
+id! {
     /// Identifies an OpenID Connect grant within its account. Not a credential.
     GrantId
 }

@@ -46,7 +46,10 @@ pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
 pub use group::{GroupName, InvalidGroup};
-pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, GrantId, IdError, QuorumId, SessionHandle, UserId};
+pub use id::{
+    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, IdError, QuorumId, SessionHandle,
+    UserId,
+};
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};

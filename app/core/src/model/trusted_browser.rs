@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{BrowserName, DeviceId, Session, SessionHandle, Timestamp};
+use super::{BrowserName, DeviceHandle, DeviceId, Session, SessionHandle, Timestamp};
 
 /// The maximum number of trusted browsers per account. The oldest is evicted first.
 const MAX_TRUSTED_BROWSERS: usize = 20;
@@ -16,6 +16,9 @@ pub struct TrustedBrowser {
     pub session: SessionHandle,
     /// The id in the browser's device cookie. Every sign-in replaces it.
     pub device: DeviceId,
+    /// The browser's handle at its last sign-in. `None` in records of version 0.1.0.
+    #[serde(default)]
+    pub handle: Option<DeviceHandle>,
     /// The browser and operating system.
     pub browser: BrowserName,
     /// When the browser was trusted.
@@ -54,10 +57,11 @@ impl TrustedBrowsers {
         self.0.drain(..surplus);
     }
 
-    /// Rotates a browser's device id from `cookie_ids` to `new_id`.
-    pub fn renew(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId, now: Timestamp) {
+    /// Rotates a browser's device id from `cookie_ids` to `new_id`, and records its current handle.
+    pub fn renew(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId, handle: DeviceHandle, now: Timestamp) {
         for browser in self.0.iter_mut().filter(|browser| cookie_ids.contains(&browser.device)) {
             browser.device = new_id;
+            browser.handle = Some(handle);
             browser.last_used = now;
         }
     }
@@ -65,6 +69,11 @@ impl TrustedBrowsers {
     /// Removes the browser that was trusted in this session.
     pub fn remove(&mut self, session: SessionHandle) {
         self.0.retain(|browser| browser.session != session);
+    }
+
+    /// Removes the browser with this handle.
+    pub fn remove_device(&mut self, handle: DeviceHandle) {
+        self.0.retain(|browser| browser.handle != Some(handle));
     }
 
     /// Removes all browsers.
@@ -84,6 +93,7 @@ mod tests {
         TrustedBrowser {
             session: SessionHandle::from([number; 16]),
             device: DeviceId::from([number; 16]),
+            handle: None,
             browser: BrowserName::default(),
             since,
             last_used: since,
@@ -108,7 +118,7 @@ mod tests {
         (1..=21).for_each(|number| browsers.add(browser(number, 1_000)));
         let new_id = DeviceId::from([99; 16]);
         let now = Timestamp::from_secs(2_000);
-        browsers.renew(&[DeviceId::from([2; 16])], new_id, now);
+        browsers.renew(&[DeviceId::from([2; 16])], new_id, DeviceHandle::from([2; 16]), now);
         let devices: Vec<DeviceId> = browsers.live(TTL, now).map(|browser| browser.device).collect();
         assert_eq!((devices.len(), devices[0]), (20, new_id));
         browsers.remove(SessionHandle::from([2; 16]));

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, ActionCounts, AdminToken, BrowserName, DeviceId, FactorId, FactorKind, FactorRecord, FactorStrength,
+    Account, ActionCounts, AdminToken, BrowserName, DeviceHandle, FactorId, FactorKind, FactorRecord, FactorStrength,
     OpenedApplications, PendingInvitation, Role, RoleGrant, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
 };
 
@@ -39,7 +39,14 @@ pub struct SessionEntry {
     pub origin: Option<SessionOrigin>,
 }
 
-/// Sign-in and last-use details, shown in the account's session list.
+impl SessionEntry {
+    /// Returns whether the session is signed in on this device.
+    pub fn is_on(&self, device: DeviceHandle) -> bool {
+        self.origin.as_ref().is_some_and(|origin| origin.device == device)
+    }
+}
+
+/// Sign-in and last-use details, shown in the account's list of devices.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SessionOrigin {
     /// When the sign-in took place.
@@ -56,13 +63,8 @@ pub struct SessionOrigin {
     pub is_recovery: bool,
     /// The applications that the session has opened.
     pub opened: OpenedApplications,
-    /// When the last OpenID Connect grant of the session expires. Grants end when their session is removed, so a session
-    /// that has timed out stays listed until then.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grants_until: Option<Timestamp>,
-    /// The current id of the browser, which links its sessions: signing out also ends those that have timed out.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub device: Option<DeviceId>,
+    /// The browser, to which the session's OpenID Connect grants belong.
+    pub device: DeviceHandle,
     /// Advances in every write that gives the session more privileges. Session ids of earlier generations are invalid,
     /// so a copy of the cookie gains nothing in the moment between that write and the rotation of the id.
     #[serde(default)]
@@ -263,6 +265,24 @@ impl User {
         self.sessions.retain(|session| Some(session.handle) == actor || !used_factor(session));
         for session in &mut self.sessions {
             session.proofs.retain(|proof| proof.factor != id);
+        }
+    }
+
+    /// Returns whether the record lists a session of this device.
+    pub fn has_session_on(&self, device: DeviceHandle) -> bool {
+        self.sessions.iter().any(|session| session.is_on(device))
+    }
+
+    /// Returns whether a device has been signed out, and its grants are not deleted yet.
+    pub fn is_signed_out(&self, device: DeviceHandle) -> bool {
+        self.account.as_ref().is_some_and(|account| account.signed_out_devices.contains(&device))
+    }
+
+    /// Ends the sessions and the OpenID Connect grants of a device.
+    pub fn sign_out_device(&mut self, device: DeviceHandle) {
+        self.sessions.retain(|session| !session.is_on(device));
+        if let Some(account) = &mut self.account {
+            account.end_grants_of(device);
         }
     }
 

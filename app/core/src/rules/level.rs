@@ -17,6 +17,12 @@ impl Level {
         self.0
     }
 
+    /// Returns this level, or the highest that a factor of this strength gives if that is lower.
+    #[must_use]
+    pub fn limited_to(self, strength: FactorStrength) -> Self {
+        Self(self.0.min(strength.level()))
+    }
+
     /// Returns the level granted by an app password, capped at 3.
     pub const fn for_app_password(level: u8) -> Self {
         Self(if level < 3 { level } else { 3 })

@@ -27,9 +27,4 @@ impl SessionTimeouts {
         let is_ahead = origin.at.max(origin.seen_at) > now + CLOCK_SKEW;
         !is_ahead && now < origin.seen_at + self.idle && now < origin.at + self.max_lifetime
     }
-
-    /// Returns whether an account lists a session: while it is live, or applications may still be signed in by it.
-    pub fn is_listed(self, origin: &SessionOrigin, now: Timestamp) -> bool {
-        self.is_live(origin, now) || origin.grants_until.is_some_and(|until| now < until)
-    }
 }

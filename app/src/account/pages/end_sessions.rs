@@ -14,9 +14,10 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let state = request()?.state().await?;
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let others = state.sessions().len().saturating_sub(1);
+    let others = accounts.devices(&state).await?.len().saturating_sub(1);
     let has_admin_tokens = assurance::valid_admin_tokens(state.user(), state.now).next().is_some();
     Ok(Reply::page(t!("end-sessions-title"), &[], view! { <EndSessionsPage others has_admin_tokens /> }))
 }

@@ -16,14 +16,15 @@ use crate::factors::email::EmailCode;
 use crate::factors::samples::account_session;
 use crate::factors::webauthn::PasskeyDetails;
 use crate::gate::{AccessVerdict, ApplicationVerdict};
+use crate::oidc::Device;
 use crate::ui::enrolment_cards;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
-    ActionCounts, AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event,
-    EventKind, EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit,
-    SessionOrigin, Timestamp, TrustedBrowser,
+    AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
+    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit, Timestamp,
+    TrustedBrowser,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -90,32 +91,26 @@ fn admin_token() -> AdminToken {
 fn full_account(flash: impl Into<FlashMessage>) -> Overview {
     let [firefox, safari] = [("Firefox", "Linux"), ("Safari", "iOS")]
         .map(|(browser, system)| BrowserName { browser: Some(browser.into()), system: Some(system.into()) });
-    let session = |id: u8, browser, network: &str, started, seen| {
-        let at = ago(started);
-        let seen_at = ago(seen);
-        let network = network.to_owned();
-        let opened = postern_core::model::OpenedApplications::default();
-        (
-            [id; 16].into(),
-            SessionOrigin {
-                at,
-                seen_at,
-                browser,
-                network,
-                is_remembered: false,
-                is_recovery: false,
-                opened,
-                grants_until: None,
-                actions: ActionCounts::default(),
-                device: None,
-                generation: 1,
-            },
-        )
+    let device = |id: u8, browser, network: &str, used, applications: &[&str]| Device {
+        handle: [id; 16].into(),
+        is_program: false,
+        browser,
+        network: network.to_owned(),
+        last_used_at: ago(used),
+        applications: applications.iter().map(ToString::to_string).collect(),
     };
     let trusted = |id: u8, browser, used| {
         let session = [id; 16].into();
         let device = [id; 16].into();
-        TrustedBrowser { session, device, browser, since: ago(used), last_used: ago(used), expires_at: ago(-2_000_000) }
+        TrustedBrowser {
+            session,
+            device,
+            handle: None,
+            browser,
+            since: ago(used),
+            last_used: ago(used),
+            expires_at: ago(-2_000_000),
+        }
     };
     Overview {
         address: ADDRESS.to_owned(),
@@ -140,11 +135,12 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
             factor(3, hotp::KIND, "Hardware token", None),
         ],
         codes: Some(CodesLeft { left: 9, total: 10, created_at: ago(39_000_000) }),
-        current_session: [1; 16].into(),
-        sessions: vec![
-            session(1, firefox.clone(), "192.0.2.7", 2400, 0),
-            session(2, safari.clone(), "2001:db8:85a3:8d3::/64", 30_000, 900),
-            session(3, BrowserName::default(), "198.51.100.23", 9000, 4000),
+        current_device: Some([1; 16].into()),
+        devices: vec![
+            device(1, firefox.clone(), "192.0.2.7", 0, &["Chat", "Wiki"]),
+            device(2, safari.clone(), "2001:db8:85a3:8d3::/64", 900, &["Chat"]),
+            device(3, BrowserName::default(), "198.51.100.23", 4000, &[]),
+            Device { is_program: true, ..device(4, firefox.clone(), "192.0.2.7", 9000, &["Deploy tool"]) },
         ],
         timeouts: SessionTimeouts::default(),
         trusted: vec![trusted(1, firefox, 2400), trusted(2, safari, 900_000)],

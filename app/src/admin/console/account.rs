@@ -96,6 +96,11 @@ async fn summarize(form: Change) -> UiResult<ActionSummary> {
         OperationKind::Unblock => summary(t!("admin-unblock")),
         OperationKind::EndSessions if account.admin_tokens.is_empty() => summary(t!("admin-end-sessions")),
         OperationKind::EndSessions => summary(t!("admin-end-sessions", "and-tokens")),
+        OperationKind::SignOutDevice => {
+            let device = account.devices.iter().find(|device| device.id == value).ok_or(UiError::BadRequest)?;
+            let device = format!("{}, {}", device.browser, device.network);
+            summary(t!("step-up-submit-sign-out-device")).detail(t!("step-up-device"), device)
+        }
         OperationKind::ResetFactors => summary(t!("admin-reset-factors")).destructive(),
         OperationKind::RemoveFactor => {
             let factor = account.factors.iter().find(|factor| factor.id == value).ok_or(UiError::BadRequest)?;

@@ -183,6 +183,7 @@ fn person() -> Person {
             begun_at: now(),
             last_seen_at: now(),
         }],
+        devices: Vec::new(),
         app_passwords: 0,
         admin_tokens: vec![AdminTokenView {
             id: summary().id,

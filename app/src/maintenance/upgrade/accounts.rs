@@ -17,7 +17,7 @@ use super::output::{Output, expiry};
 use super::tables::{in_identity_slot, owner};
 use super::value::Value;
 use crate::hardware_tokens::{self, InventoryRecord, TokenState};
-use crate::users::records::{AddressEntry, CredentialEntry};
+use crate::users::records::{AddressEntry, CredentialEntry, GrantIndex};
 use crate::users::{address_factor, address_of, tables};
 
 /// The entry of an address or a credential ID.
@@ -59,6 +59,11 @@ struct OldToken {
     state: TokenState,
     was_used: bool,
     holder: Option<UserId>,
+}
+
+#[derive(Deserialize)]
+struct OldGrant {
+    client_id: String,
 }
 
 /// The accounts while they are converted.
@@ -267,6 +272,21 @@ impl Accounts {
                 record.user = None;
             }
             output.put(&hardware_tokens::tables::token(&serial), &record, None)?;
+        }
+        Ok(())
+    }
+
+    /// Grants end with their sessions. Their applications are remembered, so that they get the logouts of a leaver.
+    pub fn convert_grants(&mut self, output: &mut Output<'_>, values: Vec<StoredValue>) -> Result<(), InternalError> {
+        for value in values {
+            if let Some(id) = owner(&value.key)
+                && let Some(account) = self.users.get_mut(&id).and_then(|(user, _)| user.account.as_mut())
+                && let Some(grants) = output.open::<Vec<OldGrant>>(&value)
+            {
+                account.has_grants = true;
+                let index = GrantIndex::with_client_ids(grants.into_iter().map(|grant| grant.client_id).collect());
+                output.put(&tables::grant_index(id), &index, None)?;
+            }
         }
         Ok(())
     }

@@ -91,6 +91,7 @@ impl Converter {
         accounts.convert_names(&mut output, take(Kind::UserName))?;
         accounts.convert_invitations(&mut output, take(Kind::Invitation), &self.own_domains)?;
         accounts.convert_tokens(&mut output, take(Kind::HardwareToken))?;
+        accounts.convert_grants(&mut output, take(Kind::Grants))?;
         accounts.write(&mut output)?;
         convert_credentials(&mut output, take(Kind::Credential))?;
         for value in take(Kind::Deletions) {

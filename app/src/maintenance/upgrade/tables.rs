@@ -25,6 +25,8 @@ pub(super) enum Kind {
     UserName,
     Invitation,
     HardwareToken,
+    /// The OpenID Connect grants of an account.
+    Grants,
     /// The ids of deleted accounts, which are not encrypted.
     Deletions,
     AuditHead,
@@ -50,6 +52,7 @@ pub(super) fn kind_of(key: &Key) -> Option<Kind> {
         "account-of-name" => Kind::UserName,
         "invitation" => Kind::Invitation,
         "hardware-token" => Kind::HardwareToken,
+        "oidc-grants" => Kind::Grants,
         "deletions" if slot == PORTAL_SLOT => Kind::Deletions,
         "audit-head" => Kind::AuditHead,
         "audit" => Kind::AuditEntry,
@@ -60,12 +63,9 @@ pub(super) fn kind_of(key: &Key) -> Option<Kind> {
         "client" => Kind::Moved(Key::ordered(Key::identity_slot("clients"), "client", slot)),
         "waits" => Kind::Moved(Key::new(slot, BACKOFF)),
         "last-invitation" => Kind::Moved(users::tables::last_invitation().untyped()),
-        "administrators"
-        | "audit-index"
-        | "demo-authenticator"
-        | "directory-incomplete"
-        | "gate-code"
-        | "oidc-grants" => Kind::Obsolete,
+        "administrators" | "audit-index" | "demo-authenticator" | "directory-incomplete" | "gate-code" => {
+            Kind::Obsolete
+        }
         _ => return None,
     })
 }

@@ -28,7 +28,7 @@ async fn activity_lists_all_events_newest_first() {
     app.advance(MILLISECOND);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
-    app.portal.accounts.end_session(&ada.context, first.context.session.handle).await.done();
+    app.portal.accounts.sign_out_device(&ada.context, first.device()).await.done();
     app.advance(MILLISECOND);
     app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await;
     app.advance(MILLISECOND);

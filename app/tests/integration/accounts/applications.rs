@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::oidc::{Application, ApplicationFields, ClientCredentials, Parameters, Source, TokenResponse};
+use postern_app::oidc::{
+    Application, ApplicationFields, Authorization, ClientCredentials, Parameters, Source, TokenResponse,
+};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use postern_core::port::{Expect, Key, Store as _, Write};
@@ -74,11 +76,10 @@ impl Client {
         let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
         let request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
         let state = accepted(browser.app.portal.users.load_session_state(context).await)?;
-        Some(
-            accepted(oidc.authorize(context, &state, &application, &request, browser.app.now()).await)?
-                .expose()
-                .clone(),
-        )
+        match accepted(oidc.authorize(context, &state, &application, &request, browser.app.now()).await)? {
+            Authorization::Code(code) => Some(code.expose().clone()),
+            Authorization::NeedsConfirmation | Authorization::RateLimited { .. } => None,
+        }
     }
 
     pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {
@@ -104,24 +105,27 @@ pub async fn has_access(app: &TestApp, tokens: &TokenResponse) -> bool {
 
 /// Returns the level that the ID token's `acr` names.
 pub fn reported_level(tokens: &TokenResponse) -> u8 {
-    let acr = claim(&tokens.id_token, "acr");
+    let acr = claim(&tokens.id_token, "acr").expect("a level");
     acr.strip_prefix("urn:postern:level:").and_then(|level| level.parse().ok()).expect("a level")
 }
 
-/// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles.
+/// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles. The
+/// handle is empty if a logout ends all sessions.
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
     app.portal.upkeep.catch_up().await.expect("a store");
     let queue = &app.portal.oidc.logouts;
     let mut delivered = BTreeSet::new();
     while let Some(logout) = queue.lease().await.expect("a store") {
-        let session = claim(&logout.token, "sid").split('.').next().expect("a session handle").to_owned();
-        delivered.insert((claim(&logout.token, "aud"), session));
+        let token = queue.sign(&logout).await.expect("a token");
+        let sid = claim(&token, "sid").unwrap_or_default();
+        let session = sid.split('.').next().expect("a session handle").to_owned();
+        delivered.insert((claim(&token, "aud").expect("an audience"), session));
         queue.record_attempt(logout, Ok(())).await.expect("a store");
     }
     delivered
 }
 
-fn claim(token: &str, name: &str) -> String {
+fn claim(token: &str, name: &str) -> Option<String> {
     let payload = BASE64URL_NOPAD.decode(token.split('.').nth(1).expect("a payload").as_bytes()).expect("base64url");
-    serde_json::from_slice::<Value>(&payload).expect("JSON")[name].as_str().expect(name).to_owned()
+    serde_json::from_slice::<Value>(&payload).expect("JSON")[name].as_str().map(str::to_owned)
 }

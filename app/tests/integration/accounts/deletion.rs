@@ -113,7 +113,7 @@ async fn export_contains_account_data_but_no_secrets() {
     let app = TestApp::open().await;
     let (ada, phone, codes) = with_recovery_codes(&app).await;
     let export = app.portal.accounts.export(&ada.context).await.done();
-    assert_eq!((export.address.as_str(), export.factors.len(), export.sessions.len()), (ADA, 3, 1));
+    assert_eq!((export.address.as_str(), export.factors.len(), export.devices.len()), (ADA, 3, 1));
     assert_eq!(export.activity.len(), 4);
     let json = serde_json::to_string(&export).expect("JSON");
     let key = data_encoding::BASE32_NOPAD.encode(&phone.secret);

@@ -48,7 +48,7 @@ where
 #[tokio::test]
 async fn deletion_racing_with_session_revocation_has_one_winner() {
     let end_session = |first: Visitor, second: Visitor| async move {
-        first.app.portal.accounts.end_session(&first.context, second.context.session.handle).await
+        first.app.portal.accounts.sign_out_device(&first.context, second.device()).await
     };
     race_deletion(end_session, &[Refusal::NoSession]).await;
 }

@@ -117,15 +117,11 @@ async fn session_revocation_export_and_deletion_notify_owner() {
     let portal = &app.portal;
     assert_notifies(
         &ada,
-        portal.accounts.end_session(&ada.context, other.context.session.handle),
+        portal.accounts.sign_out_device(&ada.context, other.device()),
         &["Sessions of your account were ended"],
     )
     .await;
-    assert!(
-        app.notifications_sent_by(portal.accounts.end_session(&ada.context, other.context.session.handle))
-            .await
-            .is_empty()
-    );
+    assert!(app.notifications_sent_by(portal.accounts.sign_out_device(&ada.context, other.device())).await.is_empty());
     email_account(&app).await;
     assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.context), &["Sessions of your account were ended"])
         .await;

@@ -71,7 +71,7 @@ async fn ending_one_session_keeps_pending_sign_ins() {
     let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let pending_browser = app.visitor().await;
     let pending_browser = pending_browser.begin_sign_in(ADA).await;
-    app.portal.accounts.end_session(&ada.context, other.context.session.handle).await.done();
+    app.portal.accounts.sign_out_device(&ada.context, other.device()).await.done();
     pending_browser.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 

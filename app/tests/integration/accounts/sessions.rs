@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_app::email::CodeForm;
 use postern_core::factor::totp::Setting;
 use postern_core::factor::{hotp, recovery_codes};
-use postern_core::model::{FactorId, Refusal, SessionHandle};
+use postern_core::model::{DeviceHandle, FactorId, Refusal};
 
 use crate::accounts::setup::{BOB, HOUR, MILLISECOND, MINUTE, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
@@ -20,7 +20,7 @@ async fn assert_no_session(session: &Visitor) {
     assert_eq!(portal.users.load_session_state(context).await.refusal(), no_session);
     assert_eq!(portal.accounts.activity(context).await.refusal(), no_session);
     assert_eq!(portal.users.sign_out(context).await.refusal(), no_session);
-    assert_eq!(portal.accounts.end_session(context, SessionHandle::from([1; 16])).await.refusal(), no_session);
+    assert_eq!(portal.accounts.sign_out_device(context, DeviceHandle::from([1; 16])).await.refusal(), no_session);
     assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), no_session);
     assert_eq!(portal.email_codes.send(context, CodeForm::ConfirmAddress, ADA).await.refusal(), no_session);
     assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), no_session);
@@ -93,7 +93,7 @@ async fn revoked_session_is_invalid_immediately() {
     let first = email_account(&app).await;
     let second = email_account(&app).await;
     assert_eq!(second.sessions().await, 2);
-    app.portal.accounts.end_session(&second.context, first.context.session.handle).await.done();
+    app.portal.accounts.sign_out_device(&second.context, first.device()).await.done();
     assert_no_session(&first).await;
     assert_eq!(second.sessions().await, 1);
     assert!(second.has_valid_session().await);
@@ -114,7 +114,7 @@ async fn session_of_other_account_cannot_be_ended() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
-    app.portal.accounts.end_session(&bob.context, ada.context.session.handle).await.done();
+    app.portal.accounts.sign_out_device(&bob.context, ada.device()).await.done();
     assert!(ada.has_valid_session().await);
 }
 

@@ -10,7 +10,7 @@ use postern_app::users::{FactorAnswer, SignedIn};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
-use postern_core::model::{Email, FactorId, FactorKind, Refusal};
+use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
@@ -146,7 +146,13 @@ impl Visitor {
         let mut browser = self.clone();
         browser.context.session = signed_in.session;
         browser.context.browser.devices = signed_in.devices;
+        browser.context.browser.accounts = signed_in.accounts;
         browser
+    }
+
+    /// Returns the handle that this browser got at its last sign-in.
+    pub fn device(&self) -> DeviceHandle {
+        self.context.browser.accounts[0].1
     }
 
     /// Signs in with only an email code.

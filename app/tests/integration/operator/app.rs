@@ -173,6 +173,7 @@ impl BrowserSession<'_> {
     pub fn set_session(&mut self, signed_in: SignedIn) {
         self.context.session = signed_in.session;
         self.context.browser.devices = signed_in.devices;
+        self.context.browser.accounts = signed_in.accounts;
     }
 
     /// Enrols an authenticator app and discards the resulting emails.

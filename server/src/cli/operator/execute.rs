@@ -152,6 +152,7 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
         Command::Disable(account) => done(admin.disable(&account.name).await?),
         Command::Enable(account) => done(admin.enable(&account.name).await?),
         Command::EndSessions(account) => done(admin.end_all_sessions(&account.name).await?),
+        Command::SignOutDevice { account, id } => done(admin.sign_out_device(&account.name, id).await?),
         Command::Delete(account) => done(admin.delete_account(&account.target.name).await?),
         Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {

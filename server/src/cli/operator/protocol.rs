@@ -7,7 +7,7 @@ use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
 use postern_app::oidc::ApplicationFields;
 use postern_app::ui::decode_text;
-use postern_core::model::{ApiKey, EmailAddress, FactorId, GroupName, Language, Role, Secret};
+use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
 use postern_core::rules::gate::Member;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -140,6 +140,15 @@ pub enum AccountsCommand {
     /// Signs an account out everywhere
     #[command(after_help = examples(&["accounts end-sessions ada@example.org"]))]
     EndSessions(Account),
+    /// Ends the session and the tokens of one browser or program
+    #[command(after_help = examples(&["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
+    SignOutDevice {
+        #[command(flatten)]
+        account: Account,
+        /// The device's id, from `accounts show`
+        #[arg(allow_hyphen_values = true)]
+        id: DeviceHandle,
+    },
     /// Deletes an account permanently
     #[command(after_help = examples(&["accounts delete ada@example.org"]))]
     Delete(Confirmed<Account>),

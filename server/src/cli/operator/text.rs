@@ -9,6 +9,7 @@ use postern_app::admin::{
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
+use postern_app::oidc::DeviceView;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;
@@ -209,6 +210,8 @@ pub fn account(account: &AccountView) -> String {
         format!("  {browser}, {network}, begun {}, last seen {}", session.begun_at, session.last_seen_at)
     });
     lines.extend(or_placeholder(sessions.collect()));
+    lines.push("Devices".to_owned());
+    lines.extend(or_placeholder(account.devices.iter().map(device).collect()));
     lines.push(format!("App passwords: {}", account.app_passwords));
     if !account.admin_tokens.is_empty() {
         lines.push("Admin tokens".to_owned());
@@ -251,6 +254,13 @@ fn factor(factor: &FactorView) -> String {
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
     format!("  {}: {}{left}, added {}, {used}\n    {details}", factor.kind, sanitize(&factor.name), factor.added_at)
+}
+
+fn device(device: &DeviceView) -> String {
+    let DeviceView { id, kind, browser, network, last_used_at, applications } = device;
+    let applications = list(applications);
+    let summary = sanitize(&format!("{kind}: {browser}, {network}, last used {last_used_at}"));
+    format!("  {summary}\n    id {id}, applications: {}", sanitize(&applications))
 }
 
 /// Converts the name of an event to words: `SessionsEnded` to `sessions ended`.
@@ -427,6 +437,7 @@ mod tests {
             last_used_at: Some(String::new()),
             factors: vec![factor],
             sessions: Vec::new(),
+            devices: Vec::new(),
             app_passwords: 0,
             activity: Vec::new(),
         };

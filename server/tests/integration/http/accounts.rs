@@ -26,7 +26,7 @@ pub mod forms {
     pub const KEEP: &str = "/forms/account/keep";
     pub const RENAME: &str = "/forms/account/rename";
     pub const REMOVE: &str = "/forms/account/remove";
-    pub const END_SESSION: &str = "/forms/account/end-session";
+    pub const SIGN_OUT_DEVICE: &str = "/forms/account/sign-out-device";
     pub const END_OTHERS: &str = "/forms/account/end-others";
     pub const NEW_CODES: &str = "/forms/account/recovery-codes";
     pub const KEEP_CODES: &str = "/forms/account/keep-codes";
@@ -175,7 +175,7 @@ pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
 pub async fn session_count(browser: &mut Browser) -> usize {
     let page = browser.open("/account").await;
     page.page(200, "Your account");
-    1 + page.attributes(&format!("form[action='{}'] input[name='session']", forms::END_SESSION), "value").len()
+    1 + page.attributes(&format!("form[action='{}'] input[name='device']", forms::SIGN_OUT_DEVICE), "value").len()
 }
 
 pub async fn is_signed_in(browser: &Browser, id: &str) -> bool {

@@ -32,7 +32,7 @@ const FORM_FIELDS: [(&str, &[&str]); 20] = [
     (forms::STEP_UP_CHECK, &["code"]),
     (forms::RENAME, &["factor", "name"]),
     (forms::REMOVE, &["factor"]),
-    (forms::END_SESSION, &["session"]),
+    (forms::SIGN_OUT_DEVICE, &["device"]),
     (forms::ADDRESS_SEND, &["address"]),
     (forms::ADDRESS_CHECK, &["code"]),
     (forms::DELETE, &["address"]),
@@ -147,7 +147,7 @@ on_each_store! {
         let mut ada = Owner::sign_up(&app, ADA).await;
         let other = ada.sign_in_again(&app, ADA).await;
         let page = ada.browser.open("/account").await;
-        let handle = page.attribute("input[name='session']", "value").expect("a handle");
+        let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let id = factor_id(&mut ada.browser, "totp").await;
         let mut grace = Owner::sign_up(&app, GRACE).await;
         let before = account_state(&mut ada.browser).await;
@@ -155,7 +155,7 @@ on_each_store! {
         for (factor, session) in [(UNKNOWN_ID, UNKNOWN_ID), (id.as_str(), handle.as_str())] {
             let mut outcome = Vec::new();
             let rename = [("factor", factor), ("name", "Mine")];
-            for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::END_SESSION, &[("session", session)])] {
+            for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::SIGN_OUT_DEVICE, &[("device", session)])] {
                 let response = grace.browser.post_form(path, fields).await;
                 let location = response.location();
                 let page = grace.browser.follow(response).await;

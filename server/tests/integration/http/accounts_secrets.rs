@@ -143,7 +143,7 @@ on_each_store! {
         assert!(export.header("content-disposition").expect("a file").starts_with("attachment; filename="));
         let data = export.json();
         assert_eq!(data["address"], ADA);
-        assert_eq!((data["factors"].as_array().map(Vec::len), data["sessions"].as_array().map(Vec::len)), (Some(3), Some(2)));
+        assert_eq!((data["factors"].as_array().map(Vec::len), data["devices"].as_array().map(Vec::len)), (Some(3), Some(2)));
         assert!(data["activity"].as_array().is_some_and(|events| events.len() >= 4), "{data}");
         let ids = [&owner.browser, &other].map(Browser::session_id);
         let devices = [&owner.browser, &other].map(Browser::device);

@@ -77,8 +77,8 @@ on_each_store! {
         assert_eq!(session_count(&mut owner.browser).await, 3);
 
         let page = other.open("/account").await;
-        let handle = page.attribute(&format!("form[action='{}'] input[name='session']", forms::END_SESSION), "value");
-        let ended = other.post_form(forms::END_SESSION, &[("session", &handle.expect("a handle"))]).await;
+        let handle = page.attribute(&format!("form[action='{}'] input[name='device']", forms::SIGN_OUT_DEVICE), "value");
+        let ended = other.post_form(forms::SIGN_OUT_DEVICE, &[("device", &handle.expect("a handle"))]).await;
         assert_eq!(ended.location().as_deref(), Some("/account"));
         assert_eq!(session_count(&mut other).await, 2);
         let third_is_valid = is_signed_in(&third, third.session_id()).await;

@@ -113,13 +113,13 @@ on_each_store! {
         let mut other = owner.sign_in_again(&app, ADA).await;
         let id = factor_id(&mut owner.browser, "totp").await;
         let page = owner.browser.open("/account").await;
-        let handle = page.attribute("input[name='session']", "value").expect("a handle");
+        let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
         let remove = ["remove a factor", "Remove “Authenticator app”"];
         for (page_path, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
             ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
-            ("/account", forms::END_SESSION, vec![("session", handle.as_str())], ["end a session", "End session"]),
+            ("/account", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
             ("/account", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
             ("/account", forms::EXPORT, vec![], ["export your data", "Export data"]),
             ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Set up a hardware token"]),

@@ -20,7 +20,7 @@ const INFALLIBLE_FORMS: [&str; 16] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
-    "/forms/account/end-session",
+    "/forms/account/sign-out-device",
     "/forms/account/export",
     "/forms/account/remove-app-password",
     "/forms/admin/audit/verify",

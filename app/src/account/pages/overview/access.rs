@@ -1,42 +1,41 @@
-//! The account page's sections on sessions, trusted browsers, app passwords and admin tokens, and their forms.
+//! The account page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
 
-use postern_core::model::{
-    AdminToken, AppPassword, BrowserName, LastUse, SessionHandle, SessionOrigin, Timestamp, TrustedBrowser,
-};
+use postern_core::model::{AdminToken, AppPassword, BrowserName, DeviceHandle, LastUse, Timestamp, TrustedBrowser};
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use super::{PAGE, Section, embed_date, embed_time, last_used, list_card};
 use crate::account::pages::flash::AccountOutcome;
 use crate::account::service::Accounts;
 use crate::i18n::{SLOT, browser_name, time};
+use crate::oidc::Device;
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .form::<EndSession>(PAGE, &[field!(EndSession.session)])
-        .with_summary(summarize_end_session)
+        .form::<SignOutDevice>(PAGE, &[field!(SignOutDevice.device)])
+        .with_summary(summarize_sign_out_device)
         .form::<RevokeTrust>(PAGE, &[])
         .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
         .with_summary(summarize_remove_app_password)
 }
 
-/// Ends another session. A malformed handle is treated as an already ended session.
-#[server(prefix = "/forms", endpoint = "account/end-session", protocol = HtmlForm)]
-async fn end_session(session: Input) -> UiResult {
+/// Signs out another device. A malformed handle is treated as a device that is signed out already.
+#[server(prefix = "/forms", endpoint = "account/sign-out-device", protocol = HtmlForm)]
+async fn sign_out_device(device: Input) -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
-    if let Ok(handle) = session.text().parse() {
-        accounts.end_session(&request.context, handle).await?;
+    if let Ok(handle) = device.text().parse() {
+        accounts.sign_out_device(&request.context, handle).await?;
     }
     Ok(AccountOutcome::SessionEnded.redirect())
 }
 
-async fn summarize_end_session(form: EndSession) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
-    let origin = form.session.text().parse().ok().and_then(|handle| state.user().session_origin(handle));
-    let SessionOrigin { browser, network, .. } = origin.ok_or(UiError::BadRequest)?;
-    let session = format!("{}, {}", browser_heading(browser), t!("account-from", network = network));
-    let summary = ActionSummary::new(t!("step-up-intro-end-session"), t!("step-up-submit-end-session"));
-    Ok(summary.detail(t!("step-up-session"), session))
+async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummary> {
+    let (request, accounts) = context::<Accounts>()?;
+    let devices = accounts.devices(&*request.state().await?).await?;
+    let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
+    let device = format!("{}, {}", device_heading(device), t!("account-from", network = &device.network));
+    let summary = ActionSummary::new(t!("step-up-intro-sign-out-device"), t!("step-up-submit-sign-out-device"));
+    Ok(summary.detail(t!("step-up-device"), device))
 }
 
 /// Revokes one trusted browser, or all of them if `browser` is empty.
@@ -67,34 +66,34 @@ async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<Acti
 }
 
 #[component]
-pub fn Sessions(
-    mut sessions: Vec<(SessionHandle, SessionOrigin)>,
-    current: SessionHandle,
+pub fn Devices(
+    mut devices: Vec<Device>,
+    current: Option<DeviceHandle>,
     timeouts: SessionTimeouts,
     now: Timestamp,
 ) -> impl IntoView {
-    sessions.sort_by_key(|(handle, _)| *handle != current);
+    devices.sort_by_key(|device| Some(device.handle) != current);
     let end_others = view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> };
-    let list = list_card(sessions.into_iter().map(|(handle, origin)| {
-        let browser = browser_heading(&origin.browser);
-        let end = if handle == current {
-            view! { <p class="badge">{t!("account-this-session")}</p> }.into_any()
+    let list = list_card(devices.into_iter().map(|device| {
+        let heading = device_heading(&device);
+        let end = if Some(device.handle) == current {
+            view! { <p class="badge">{t!("account-this-device")}</p> }.into_any()
         } else {
-            let hidden = vec![(field!(EndSession.session), handle.to_string())];
-            let described = t!("account-end-label", browser = &browser, network = &origin.network);
-            view! { <ButtonForm action=EndSession::PATH label=t!("account-end") kind=Kind::Quiet hidden described /> }
+            let hidden = vec![(field!(SignOutDevice.device), device.handle.to_string())];
+            let described = t!("account-sign-out-label", device = &heading, network = &device.network);
+            view! { <ButtonForm action=SignOutDevice::PATH label=t!("layout-sign-out") kind=Kind::Quiet hidden described /> }
                 .into_any()
         };
+        let applications = Some(device.applications.join(", ")).filter(|names| !names.is_empty());
         view! {
             <li class="row">
                 <div class="row-words">
-                    <h3>{browser}</h3>
+                    <h3>{heading}</h3>
+                    {applications.map(|names| view! { <p class="small">{names}</p> })}
                     <p class="quiet small">
-                        {t!("account-from", network = &origin.network)}", "
-                        {embed_time(&t!("account-started", time = SLOT), origin.at, now)}", "
-                        {embed_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
+                        {t!("account-from", network = &device.network)}", "
+                        {embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now)}
                     </p>
-                    {(!timeouts.is_live(&origin, now)).then(|| view! { <p class="quiet small">{t!("account-session-timed-out")}</p> })}
                 </div>
                 {end}
             </li>
@@ -104,6 +103,14 @@ pub fn Sessions(
     let lifetime = time::timeout(timeouts.max_lifetime);
     let text = t!("account-sessions-text", idle = idle, lifetime = lifetime);
     view! { <Section id="sessions" title=t!("account-sessions") text>{list}{end_others}</Section> }
+}
+
+fn device_heading(device: &Device) -> String {
+    match &device.browser.system {
+        _ if !device.is_program => browser_heading(&device.browser),
+        Some(system) => t!("account-program", "on", system = system.as_ref()),
+        None => t!("account-program"),
+    }
 }
 
 fn browser_heading(name: &BrowserName) -> String {

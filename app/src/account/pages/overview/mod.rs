@@ -1,9 +1,9 @@
-//! `/account`: factors, recovery codes, sessions, app passwords, activity and data.
+//! `/account`: factors, recovery codes, devices, app passwords, activity and data.
 
 mod access;
 mod factors;
 
-use self::access::{AdminTokens, AppPasswords, Sessions, TrustedBrowsers};
+use self::access::{AdminTokens, AppPasswords, Devices, TrustedBrowsers};
 use self::factors::{Factors, RecoveryCodes, SuspendedFactors, advice};
 use super::activity::describe_event;
 use super::flash::{AccountOutcome, flash_note};
@@ -12,15 +12,15 @@ use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, Securi
 use crate::gate::{ApplicationVerdict, Gate};
 use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::{SLOT, event_source};
-use crate::oidc::Provider;
+use crate::oidc::{Device, Provider};
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::{enrolment_cards, last_verified_at, return_application, session_view};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::factor::{email_code, is_second_factor, recovery_codes};
 use postern_core::model::{
-    AdminToken, AppPassword, Event, EventKind, FactorRecord, Refusal, SessionHandle, SessionOrigin, Timestamp,
-    TrustedBrowser, summarize,
+    AdminToken, AppPassword, DeviceHandle, Event, EventKind, FactorRecord, Refusal, Timestamp, TrustedBrowser,
+    summarize,
 };
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
@@ -67,8 +67,8 @@ pub struct Overview {
     /// The usable second factors, without recovery codes.
     pub factors: Vec<FactorItem>,
     pub codes: Option<CodesLeft>,
-    pub current_session: SessionHandle,
-    pub sessions: Vec<(SessionHandle, SessionOrigin)>,
+    pub current_device: Option<DeviceHandle>,
+    pub devices: Vec<Device>,
     pub timeouts: SessionTimeouts,
     pub trusted: Vec<TrustedBrowser>,
     /// `None` hides the section.
@@ -132,8 +132,8 @@ async fn load_page() -> UiResult {
         suspended: state.suspended().map(item).collect(),
         factors: state.enrolled().filter(|record| is_second_factor(record)).map(item).collect(),
         codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
-        current_session: state.session.handle,
-        sessions: state.sessions().into_iter().map(|(entry, origin)| (entry.handle, origin.clone())).collect(),
+        current_device: state.device(),
+        devices: accounts.devices(&state).await?,
         timeouts: state.timeouts,
         trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
         app_passwords: gate.has_applications().then(|| account.app_passwords.clone()),
@@ -223,7 +223,7 @@ pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timest
                 {(!suspended.is_empty()).then(|| view! { <SuspendedFactors factors=suspended now /> })}
                 <Factors factors flash catalog=catalog.clone() now />
                 <RecoveryCodes codes has_factor />
-                <Sessions sessions=account.sessions current=account.current_session timeouts=account.timeouts now />
+                <Devices devices=account.devices current=account.current_device timeouts=account.timeouts now />
                 {(!trusted.is_empty()).then(|| view! { <TrustedBrowsers browsers=trusted now /> })}
                 {app_passwords.map(|passwords| view! { <AppPasswords passwords now /> })}
                 {(!admin_tokens.is_empty()).then(|| view! { <AdminTokens tokens=admin_tokens /> })}

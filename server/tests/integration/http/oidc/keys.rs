@@ -94,7 +94,7 @@ on_each_store! {
         }
         let dump = app.dump_store();
         let contains = |bytes: &[u8]| dump.windows(bytes.len()).any(|window| window[0] == bytes[0] && window == bytes);
-        assert!(contains(b"oidc-grants"), "the dump has the records");
+        assert!(contains(b"oidc-grant/"), "the dump has the records");
         for (index, secret) in secrets.iter().enumerate() {
             assert!(!contains(secret), "secret {index}");
         }

@@ -1,0 +1,81 @@
+//! Recognises a browser at sign-in, and signs devices out, which works without a session.
+
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::model::{Browser, DeviceHandle, DeviceId, Network, SessionContext, User, UserId};
+
+use super::service::Users;
+use crate::audit::{Action, Actor, AuditEvent};
+
+/// What a browser is called after a sign-in.
+#[derive(Clone, Copy)]
+pub struct SignInDevice {
+    /// The new id for the device cookie.
+    pub id: DeviceId,
+    pub handle: DeviceHandle,
+}
+
+impl Users {
+    /// Names the browser that signs in to an account. It keeps its handle only if the account knows its current id, so
+    /// that a copy of its cookies becomes another device once either has signed in again.
+    ///
+    /// The first four bytes of the id are a keyed hash of the account ID, so the server can replace the account's
+    /// previous ID in the cookie without revealing the account.
+    pub(crate) fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> SignInDevice {
+        let mut bytes: [u8; 16] = self.backend.entropy.id();
+        bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[id.as_bytes()])[..4]);
+        let is_known = user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_device(*id)));
+        let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
+        let kept = last.filter(|handle| is_known && !user.is_signed_out(*handle));
+        SignInDevice { id: DeviceId::from(bytes), handle: kept.unwrap_or_else(|| self.backend.entropy.id()) }
+    }
+
+    /// Returns whether a device has a session or grants that a sign-out would end.
+    pub(crate) async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
+        // The account is read first: without a session in it, the device can get no further grant.
+        let user = self.repository.load_or_default(id, self.backend.now()).await?;
+        if user.has_session_on(device) {
+            return Ok(true);
+        }
+        let may_have_grants = user.account.as_ref().is_some_and(|it| it.has_grants) && !user.is_signed_out(device);
+        Ok(may_have_grants && self.repository.grant_index(id).await?.has_device(device))
+    }
+
+    /// Returns where the browser is still signed in, apart from its current session. Corrupt accounts are skipped.
+    pub(crate) async fn earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+    ) -> Result<Vec<(UserId, DeviceHandle)>, InternalError> {
+        let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
+        let current = user.session_origin(context.session.handle).map(|origin| (context.session.user, origin.device));
+        let mut found = Vec::new();
+        for &(id, device) in &context.browser.accounts {
+            if current != Some((id, device))
+                && InternalError::skip_unreadable(self.is_signed_in_on(id, device).await.map(Some))? == Some(true)
+            {
+                found.push((id, device));
+            }
+        }
+        Ok(found)
+    }
+
+    /// Signs a device out at the request of somebody who has no session on it. `application` has asked for it.
+    pub(crate) async fn sign_out_without_session(
+        &self,
+        id: UserId,
+        device: DeviceHandle,
+        network: Network,
+        application: Option<&str>,
+    ) -> Result<(), InternalError> {
+        let ended = self.update_account(id, |user, effects| {
+            user.sign_out_device(device);
+            let event = self.recorders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, user);
+            effects.audit.push(AuditEvent { application: application.map(str::to_owned), ..event });
+            Ok(())
+        });
+        match ended.await {
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            // The account was deleted meanwhile.
+            Ok(()) | Err(UseCaseError::Refused(_)) => Ok(()),
+        }
+    }
+}
