@@ -227,6 +227,11 @@ impl Row<'_> {
     }
 }
 
+/// Returns the trimmed text of a field, unless it is missing or blank.
+pub(crate) fn non_blank(text: Option<&String>) -> Option<&str> {
+    text.map(|text| text.trim()).filter(|text| !text.is_empty())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -24,6 +24,7 @@
 //! |---|---|
 //! | [`factors`] | email codes, TOTP, HOTP, WebAuthn and recovery codes, one folder each |
 //! | [`sign_in`] | signing in and out, step-up, recovery links |
+//! | [`applications`] | the protected applications and the groups, and who may open what |
 //! | [`gate`] | forward auth for other applications, app passwords |
 //! | [`oidc`] | the OpenID provider |
 //! | [`clients`] | the MFA API for services that verify their own users |
@@ -48,6 +49,7 @@ pub mod i18n;
 pub mod account;
 pub mod admin;
 pub mod api;
+pub mod applications;
 pub mod audit;
 pub mod backend;
 pub mod branding;

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use crate::account::{AccountDeletion, Accounts, Reports};
 use crate::admin::{AdminService, Operator};
+use crate::applications::{Monitor, Registry};
 use crate::audit::{ActorKind, AuditLog};
 use crate::backend::{Adapters, Backend, Settings};
 use crate::clients::Clients;
@@ -13,9 +14,9 @@ use crate::factors::hotp::HotpService;
 use crate::factors::recovery::RecoveryCodeService;
 use crate::factors::totp::TotpService;
 use crate::factors::webauthn::SecurityKeys;
-use crate::gate::{Gate, GateSettings};
+use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
-use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
+use crate::maintenance::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
 use crate::oidc::Provider;
 use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
@@ -50,7 +51,9 @@ pub struct Services {
     pub maintenance: Maintenance,
     pub certificates: Certificates,
     pub clients: Clients,
-    /// Has no rules until the server [replaces its settings](Gate::replace_settings).
+    /// Has only stored applications until the server [declares](Registry::declare) those of its configuration.
+    pub applications: Registry,
+    pub monitor: Monitor,
     pub gate: Gate,
     pub oidc: Provider,
     pub hardware_tokens: HardwareTokens,
@@ -71,14 +74,27 @@ impl Services {
         let on_email_queued = Arc::clone(&adapters.on_email_queued);
         let (backend, identity) = open_store(adapters, masters, settings).await?;
         let backend = Arc::new(backend);
-        // Email codes belong to a session, so the engine does not verify them.
-        let second_factors = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
-        let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
         let audit = AuditLog::new(backend.clone());
         if identity.is_new {
             audit.begin().await.map_err(|error| StoreError(error.to_string()))?;
         }
+        let registry =
+            Registry::open(backend.clone(), audit.clone()).await.map_err(|error| StoreError(error.to_string()))?;
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
+        Ok(Self::new(backend, identity, audit, registry, emails, methods))
+    }
+
+    fn new(
+        backend: Arc<Backend>,
+        identity: StoreIdentity,
+        audit: AuditLog,
+        registry: Registry,
+        emails: EmailQueue,
+        methods: Vec<Arc<dyn FactorMethod>>,
+    ) -> Self {
+        // Email codes belong to a session, so the engine does not verify them.
+        let second_factors = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
+        let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
         let repository = UserRepository::new(backend.clone());
         let people = People::new(backend.clone());
         let users = Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone());
@@ -86,8 +102,16 @@ impl Services {
         let email_codes = EmailCodes::new(users.clone());
         let clients =
             Clients::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), emails.clone(), factors);
-        let gate = Gate::new(backend.clone(), users.clone(), repository.clone(), GateSettings::default());
-        let oidc = Provider::new(backend.clone(), users.clone(), repository.clone(), audit.clone());
+        let monitor = Monitor::new(backend.clone());
+        let gate = Gate::new(backend.clone(), users.clone(), repository.clone(), registry.clone(), monitor.clone());
+        let oidc = Provider::new(
+            backend.clone(),
+            users.clone(),
+            repository.clone(),
+            audit.clone(),
+            registry.clone(),
+            monitor.clone(),
+        );
         let hardware_tokens = HardwareTokens::new(backend.clone(), users.clone());
         let deletion = AccountDeletion { users: users.clone(), clients: clients.clone() };
         let upkeep = Upkeep {
@@ -98,6 +122,7 @@ impl Services {
             audit: audit.clone(),
             clients: clients.clone(),
             provider: oidc.clone(),
+            monitor: monitor.clone(),
             deletion: deletion.clone(),
         };
         let admin = AdminService {
@@ -110,7 +135,8 @@ impl Services {
             emails: emails.clone(),
             email_codes: email_codes.clone(),
             hardware_tokens: hardware_tokens.clone(),
-            gate: gate.clone(),
+            registry: registry.clone(),
+            monitor: monitor.clone(),
             provider: oidc.clone(),
             clients: clients.clone(),
             deletion: deletion.clone(),
@@ -118,7 +144,7 @@ impl Services {
             // The command line needs no role, because it has access to the store.
             operator: Operator::unrestricted(ActorKind::CommandLine, None),
         };
-        Ok(Self {
+        Self {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
             hotp: HotpService::new(users.clone()),
@@ -139,6 +165,7 @@ impl Services {
                 email_codes.clone(),
                 deletion,
                 oidc.clone(),
+                registry.clone(),
             ),
             reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), clients.clone()),
             demo: Demo::new(backend.clone(), repository.clone()),
@@ -154,6 +181,8 @@ impl Services {
             upkeep,
             hardware_tokens,
             clients,
+            applications: registry,
+            monitor,
             gate,
             oidc,
             backend,
@@ -163,6 +192,6 @@ impl Services {
             repository,
             notes,
             email_codes,
-        })
+        }
     }
 }

@@ -9,6 +9,7 @@ use postern_core::model::{ChangeNumber, Timestamp, UserId};
 use postern_core::port::{Expect, Lane};
 
 use crate::account::{AccountDeletion, DeletionReason};
+use crate::applications::Monitor;
 use crate::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
 use crate::backend::Backend;
 use crate::clients::{Clients, Suspension};
@@ -29,16 +30,18 @@ pub struct Upkeep {
     pub(crate) audit: AuditLog,
     pub(crate) clients: Clients,
     pub(crate) provider: Provider,
+    pub(crate) monitor: Monitor,
     pub(crate) deletion: AccountDeletion,
 }
 
 impl Upkeep {
-    /// Runs the follow-ups that are due, and writes the failures that this process has counted.
+    /// Runs the follow-ups that are due, and writes the failures and requests that this process has noted.
     ///
     /// # Errors
     /// Fails if the store is unavailable. Nothing is lost then.
     pub async fn catch_up(&self) -> Result<()> {
         self.record_failures().await?;
+        self.monitor.store_requests().await?;
         self.run_follow_ups().await
     }
 

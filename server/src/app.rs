@@ -42,7 +42,7 @@ use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
-use crate::{audit, logout, upkeep};
+use crate::{applications, audit, logout, upkeep};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -139,6 +139,7 @@ impl App {
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
         // An upgrade or a restore may have been interrupted in its last step.
         maintenance::import_old_events(&services.backend, &services.audit).await?;
+        applications::report_start(&services).await;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
             store::write_marker(&config.data_dir, services.maintenance.store_identity());
@@ -239,6 +240,8 @@ impl App {
         tasks.add(upkeep::run_follow_ups(services.upkeep.clone()));
         tasks.add(upkeep::record_failures(services.upkeep.clone()));
         tasks.add(upkeep::maintain_accounts(Arc::clone(services)));
+        tasks.add(applications::follow_changes(services.applications.clone()));
+        tasks.add(applications::store_requests(services.monitor.clone()));
         tasks.add(logout::deliver(services.oidc.logouts.clone()));
         tasks.add(logout::sweep(services.oidc.clone()));
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
@@ -344,8 +347,7 @@ async fn open_services(
     };
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {
-            services.gate.replace_settings(config.gate.clone());
-            services.oidc.replace_configured(config.apps.applications.clone());
+            services.applications.declare(config.declarations());
             Ok(Arc::new(services))
         }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {

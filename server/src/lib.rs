@@ -23,6 +23,7 @@
 //! | [`cli`] | The commands |
 
 pub mod app;
+mod applications;
 pub mod assets;
 mod audit;
 pub mod backup;

@@ -103,7 +103,7 @@ impl Accounts {
             user_name: user_name.to_string(),
             display_name: display_name.clone(),
             created_at: created_at.rfc3339(),
-            groups: groups.clone(),
+            groups: self.registry.current().await?.groups().names(groups),
             factors: factors.collect(),
             devices: devices.into_iter().map(DeviceView::from).collect(),
             app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::deletion::{AccountDeletion, DeletionReason};
+use crate::applications::{ApplicationVerdict, Principal, Registry};
 use crate::audit::Action;
 use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
@@ -31,6 +32,7 @@ pub struct Accounts {
     pub(super) activity: ActivityLog,
     deletion: AccountDeletion,
     provider: Provider,
+    pub(super) registry: Registry,
 }
 
 impl Accounts {
@@ -41,6 +43,7 @@ impl Accounts {
         email_codes: EmailCodes,
         deletion: AccountDeletion,
         provider: Provider,
+        registry: Registry,
     ) -> Self {
         Self {
             activity: ActivityLog::new(Arc::clone(&backend)),
@@ -50,6 +53,7 @@ impl Accounts {
             email_codes,
             deletion,
             provider,
+            registry,
         }
     }
 
@@ -61,6 +65,17 @@ impl Accounts {
         let now = self.backend.now();
         self.users.load(context, now).await?;
         Ok(self.activity.list(context.session.user, now).await?)
+    }
+
+    /// Returns the applications that are meant for the account, including those for which it needs another factor.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn applications(&self, state: &SessionState) -> Result<Vec<ApplicationVerdict>> {
+        let catalog = self.registry.current().await?;
+        let principal = Principal::of(state.user(), catalog.groups(), &self.backend.settings)?;
+        let verdicts = principal.iter().flat_map(|principal| catalog.verdicts(principal, state.now));
+        Ok(verdicts.filter(|verdict| verdict.access.is_entitled()).collect())
     }
 
     /// Returns the browsers and programs that are signed in to the account, most recently used first.

@@ -21,9 +21,11 @@ use super::views::{
 };
 use crate::api::header::bearer_token;
 use crate::api::prelude::*;
+use crate::applications::AccessVerdict;
 use crate::audit::{AuditRecord, Verification};
-use crate::gate::AccessVerdict;
 use postern_core::engine::Paged;
+
+pub(super) const PREFIX: &str = "/api/v1/admin";
 
 pub fn routes() -> ApiRouter<Authorizer> {
     routes!(list_accounts)
@@ -41,7 +43,7 @@ pub fn routes() -> ApiRouter<Authorizer> {
         .merge(routes!(list_events))
         .merge(routes!(export_events))
         .merge(routes!(verify_events))
-        .with_prefix("/api/v1/admin")
+        .with_prefix(PREFIX)
         .describe(description)
 }
 

@@ -1,49 +1,109 @@
-//! Registering and changing the applications that sign people in with OpenID Connect.
-
-use std::sync::Arc;
+//! Registering, changing and inspecting applications.
 
 use data_encoding::HEXLOWER;
-use postern_core::engine::{InternalError, Transaction};
+use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
-use postern_core::model::{Secret, Timestamp};
-use postern_core::port::Expect;
+use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
+use utoipa::ToSchema;
 
-use super::error::{AdminRefusal, Result};
+use super::error::{AdminRefusal, MAX_APPLICATIONS, Result};
+use super::impact::Impact;
 use super::service::{AccountRef, AdminService};
-use crate::audit::{Action, AuditEvent};
-use crate::gate::AccessVerdict;
-use crate::oidc::{
-    Application, ApplicationFields, ApplicationSettings, Claims, MAX_APPLICATIONS, Provider, RefusedRequest, Source,
-    tables,
+use crate::applications::{
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, OpenIdConnection, RefusedRequest, SecretHash,
+    Source, Warning,
 };
+use crate::audit::{Action, AuditEvent};
+use crate::oidc::{Claims, Provider};
 
-/// An application, without its secret.
-#[derive(Clone, Debug, Serialize)]
-pub struct ApplicationView {
-    pub client_id: String,
-    /// Whether it has no secret.
-    pub public: bool,
-    pub source: Source,
-    #[serde(flatten)]
-    pub fields: ApplicationFields,
+/// How an application asks Postern about a person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub enum ConnectionKind {
+    #[serde(rename = "openid-connect")]
+    OpenId,
+    #[serde(rename = "reverse-proxy")]
+    ReverseProxy,
 }
 
-impl From<&Application> for ApplicationView {
-    fn from(application: &Application) -> Self {
-        let client_id = application.client_id.clone();
-        let fields = application.settings.clone().into();
-        Self { client_id, public: application.is_public(), source: application.source, fields }
+/// An application, without its secret.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Application)]
+pub struct ApplicationView {
+    /// The id, which never changes.
+    pub id: String,
+    /// The name.
+    pub name: String,
+    /// The client id. Null unless the application uses OpenID Connect.
+    pub client_id: Option<String>,
+    pub connection: ConnectionKind,
+    pub source: Source,
+    /// The level that applies now. It is below that of the settings until their `level_from`.
+    pub level: u8,
+    /// When the application last reached Postern. A request to another instance shows within a minute.
+    pub last_request_at: Option<String>,
+    /// What may not be meant. Each has a `warning`, such as `admits-strangers` or `unknown-group`.
+    #[schema(value_type = Vec<Object>)]
+    pub warnings: Vec<Warning>,
+    pub settings: ApplicationFields,
+}
+
+/// An application, and its last refusals.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct ApplicationDetails {
+    #[serde(flatten)]
+    pub application: ApplicationView,
+    /// The last refusals within 30 days, newest first. Repetitions within 10 minutes are left out.
+    pub refusals: Vec<RefusalView>,
+}
+
+/// A refused request, or a back-channel logout that failed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = Refusal)]
+pub struct RefusalView {
+    /// When it happened.
+    pub at: String,
+    /// The user name of the account. Null if the request itself was at fault.
+    pub account: Option<String>,
+    /// The reason, such as `not_allowed` or `level_too_low`, or OAuth's error code.
+    pub error: String,
+    /// The reason in English.
+    pub description: String,
+    /// What was refused, such as a path or a redirect URI. Anybody may have sent it.
+    pub value: Option<String>,
+}
+
+impl From<RefusedRequest> for RefusalView {
+    fn from(RefusedRequest { at, account, error, description, value }: RefusedRequest) -> Self {
+        Self { at: at.rfc3339(), account, error, description, value }
     }
 }
 
-/// What an application is configured with. The secret is not stored.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+/// A change to an application, which was made or only previewed.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct ApplicationChange {
+    pub application: ApplicationView,
+    pub impact: Impact,
+    /// Whether the change was made.
+    pub saved: bool,
+}
+
+/// What a new application is configured with. The secret is not stored.
+#[derive(Clone, Debug, Serialize, ToSchema)]
 pub struct ApplicationCredentials {
-    pub issuer: String,
-    pub client_id: String,
-    /// `None` for a public client.
+    /// The id of the application.
+    pub id: String,
+    /// The issuer. Null unless the application uses OpenID Connect.
+    pub issuer: Option<String>,
+    /// The client id. Null unless the application uses OpenID Connect.
+    pub client_id: Option<String>,
+    /// The secret of a confidential client. It is not shown again.
+    #[schema(value_type = Option<String>)]
     pub client_secret: Option<Secret<String>>,
+    /// What may not be meant. Each has a `warning`.
+    #[schema(value_type = Vec<Object>)]
+    pub warnings: Vec<Warning>,
 }
 
 impl AdminService {
@@ -53,18 +113,22 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn applications(&self) -> Result<Vec<ApplicationView>> {
         self.require(ReadAccounts)?;
-        Ok(self.provider.registry.list().await?.iter().map(|application| application.as_ref().into()).collect())
+        let catalog = self.registry.refresh().await?;
+        let ids: Vec<&str> = catalog.applications().map(|application| application.id.as_str()).collect();
+        let last_requests = self.monitor.last_requests(&ids).await?;
+        Ok(catalog.applications().zip(last_requests).map(|(it, at)| self.view(&catalog, it, at)).collect())
     }
 
-    /// Returns an application, and its last refused requests, newest first. Here and below, `application` is a client id
-    /// or a name.
+    /// Returns an application. Here and below, `application` is an id or a name.
     ///
     /// # Errors
     /// Fails if the operator may not read accounts, or there is no such application.
-    pub async fn application(&self, application: &str) -> Result<(ApplicationView, Vec<RefusedRequest>)> {
+    pub async fn application(&self, application: &str) -> Result<ApplicationDetails> {
         self.require(ReadAccounts)?;
-        let application = self.find_application(application).await?;
-        Ok((application.as_ref().into(), self.provider.registry.refusals(&application.client_id).await?))
+        let catalog = self.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
+        let refusals = self.monitor.refusals(&application.id).await?.into_iter().map(Into::into).collect();
+        Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
     }
 
     /// Returns whether an account can use an application, and the claims about it with all scopes.
@@ -73,74 +137,142 @@ impl AdminService {
     /// Fails if the operator may not read accounts, or there is no such application or account.
     pub async fn preview_claims(&self, application: &str, account: AccountRef<'_>) -> Result<(AccessVerdict, Claims)> {
         self.require(ReadAccounts)?;
-        let application = self.find_application(application).await?;
+        let catalog = self.registry.refresh().await?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let found = self.find_account(account).await?;
-        Ok((self.provider.explain(&application, &found.user), Provider::preview_claims(found.id, &found.user)?))
+        let verdict = self.principal(&found.user, &catalog)?.explain(&application.requirement, self.backend.now());
+        Ok((verdict, Provider::preview_claims(found.id, &found.user, catalog.groups())?))
     }
 
-    /// Registers an application under a new client id.
+    /// Registers an application under a new id.
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, a field is invalid, or the name is taken.
-    pub async fn register_application(
-        &self,
-        fields: &ApplicationFields,
-        is_public: bool,
-    ) -> Result<ApplicationCredentials> {
+    /// Fails if the operator may not manage accounts, a field is invalid, a group is unknown, or the name or a host is
+    /// not available.
+    pub async fn register_application(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
         self.require(ManageAccounts)?;
-        let client_id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
-        let settings = self.validate_application(&client_id, fields).await?;
-        let secret = (!is_public).then(|| self.new_secret());
-        let application =
-            Application::new(client_id, secret.as_ref().map(|it| it.expose().as_str()), Source::Store, settings);
-        let key = tables::application(&application.client_id);
-        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
-        tx.expect(&key, Expect::Absent);
-        tx.put(&key, &application, None)?;
-        self.audit.stage(&mut tx, self.application_event(Action::ApplicationRegistered, &application))?;
-        if !tx.commit().await? {
-            return Err(InternalError::Contended.into());
+        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let secret = (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_secret());
+        let application = fields.create(id, Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
+        let application = application.map_err(AdminRefusal::InvalidApplication)?;
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            if catalog.applications().filter(|other| other.source == Source::Store).count() >= MAX_APPLICATIONS {
+                return Err(AdminRefusal::TooManyApplications.into());
+            }
+            let stored = self.check_application(&catalog, &application, None)?;
+            let event = self.application_event(Action::ApplicationRegistered, &application);
+            self.stage_application(&mut tx, &stored, event).await?;
+            if tx.commit().await? {
+                return Ok(self.credentials(&catalog, &application, secret));
+            }
         }
-        Ok(self.credentials(application, secret))
     }
 
-    /// Replaces the settings of an application. They apply to its tokens with their next use.
+    /// Says what [`Self::change_application`] would do, and changes nothing.
+    ///
+    /// # Errors
+    /// Fails as that does, except that reading accounts is permission enough.
+    pub async fn preview_change(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let current = find_stored(&catalog, application)?;
+        let changed = fields.change(current, self.backend.now()).map_err(AdminRefusal::InvalidApplication)?;
+        self.check_application(&catalog, &changed, Some(current))?;
+        self.describe_change(&catalog, current, &changed).await
+    }
+
+    /// Changes those settings of an application that `fields` gives. They apply to sessions and tokens with their next
+    /// use.
     ///
     /// # Errors
     /// Fails as [`Self::register_application`] does, or if the application is not in the store.
-    pub async fn change_application(&self, application: &str, fields: &ApplicationFields) -> Result<()> {
-        let client_id = self.find_stored_application(application).await?.client_id.clone();
-        let settings = self.validate_application(&client_id, fields).await?;
-        let change = |application: &mut Application| application.settings = settings.clone();
-        self.update_application(&client_id, Action::ApplicationChanged, change).await.map(drop)
+    pub async fn change_application(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.require(ManageAccounts)?;
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            let current = find_stored(&catalog, application)?;
+            let changed = fields.change(current, tx.now).map_err(AdminRefusal::InvalidApplication)?;
+            let stored = self.check_application(&catalog, &changed, Some(current))?;
+            let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
+            if changed == *current {
+                return Ok(change);
+            }
+            let event = self.application_event(Action::ApplicationChanged, &changed);
+            self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
+            if tx.commit().await? {
+                return Ok(change);
+            }
+        }
     }
 
-    /// Gives an application a new secret. The old one stops working at once.
+    /// Gives an application a new secret. The previous one works until it is [removed](Self::remove_previous_secret).
     ///
     /// # Errors
-    /// Fails if the operator may not manage accounts, or the application is public or not in the store.
+    /// Fails if the operator may not manage accounts, or the application is not in the store, has no secret, or still
+    /// has a previous one.
     pub async fn replace_application_secret(&self, application: &str) -> Result<ApplicationCredentials> {
-        let found = self.find_stored_application(application).await?;
         let secret = self.new_secret();
-        if found.is_public() {
-            return Err(AdminRefusal::invalid("client_id").into());
-        }
-        let change = |application: &mut Application| application.set_secret(secret.expose());
-        let changed = self.update_application(&found.client_id, Action::ApplicationSecretReplaced, change).await?;
-        Ok(self.credentials(changed, Some(secret)))
+        let replace = |openid: &mut OpenIdConnection| {
+            if openid.previous_secret.is_some() {
+                return Err(AdminRefusal::PreviousSecretExists);
+            }
+            openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
+            Ok(())
+        };
+        let changed = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
+        Ok(self.credentials(&self.registry.last_known(), &changed, Some(secret)))
     }
 
-    /// Removes an application, which ends its tokens.
+    /// Ends the secret that an application had before its current one.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, or the application is not in the store or has no such secret.
+    pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
+        let remove = |openid: &mut OpenIdConnection| {
+            openid.previous_secret.take().map(drop).ok_or(AdminRefusal::NoPreviousSecret)
+        };
+        self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
+    }
+
+    async fn change_secrets(
+        &self,
+        application: &str,
+        action: Action,
+        change: impl Fn(&mut OpenIdConnection) -> Result<(), AdminRefusal>,
+    ) -> Result<Application> {
+        self.require(ManageAccounts)?;
+        let mut tx = self.backend.begin();
+        loop {
+            let catalog = self.registry.read(&mut tx).await?;
+            let mut changed = find_stored(&catalog, application)?.clone();
+            match &mut changed.connection {
+                Connection::OpenId(openid) if !openid.is_public() => change(openid)?,
+                _ => return Err(AdminRefusal::NoSecret.into()),
+            }
+            let event = self.application_event(action, &changed);
+            self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
+            if tx.commit().await? {
+                return Ok(changed);
+            }
+        }
+    }
+
+    /// Removes an application. Its tokens end, and its hosts admit nobody.
     ///
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is not in the store.
     pub async fn remove_application(&self, application: &str) -> Result<()> {
-        let key = tables::application(&self.find_stored_application(application).await?.client_id);
-        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
+        self.require(ManageAccounts)?;
+        let mut tx = self.backend.begin();
         loop {
-            let application = tx.get(&key).await?.ok_or(AdminRefusal::NoApplication)?;
-            tx.delete(&key);
-            self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, &application))?;
+            self.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let application = find_stored(&catalog, application)?;
+            self.registry.delete_application(&mut tx, &application.id)?;
+            self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, application))?;
             if tx.commit().await? {
                 return Ok(());
             }
@@ -157,57 +289,76 @@ impl AdminService {
         Ok(self.provider.rotate_keys(drop_old, self.event(Action::SigningKeysRotated)).await?)
     }
 
-    async fn find_application(&self, text: &str) -> Result<Arc<Application>> {
-        if let Some(application) = self.provider.registry.find(text).await? {
-            return Ok(application);
-        }
-        let named = self.provider.registry.list().await?.into_iter().find(|it| it.audit_name() == text.to_lowercase());
-        Ok(named.ok_or(AdminRefusal::NoApplication)?)
-    }
-
-    /// Finds an application that the operator may change.
-    async fn find_stored_application(&self, text: &str) -> Result<Arc<Application>> {
-        self.require(ManageAccounts)?;
-        let application = self.find_application(text).await?;
-        if application.source == Source::Store {
-            Ok(application)
-        } else {
-            Err(AdminRefusal::ApplicationReadOnly.into())
-        }
-    }
-
-    async fn validate_application(&self, client_id: &str, fields: &ApplicationFields) -> Result<ApplicationSettings> {
-        let settings = fields.validate().map_err(AdminRefusal::InvalidApplication)?;
-        let mut others = self.provider.registry.list().await?;
-        others.retain(|other| other.client_id != client_id);
-        if others.iter().any(|other| other.audit_name() == settings.name.to_lowercase()) {
-            return Err(AdminRefusal::ApplicationNameTaken.into());
-        }
-        let stored = others.iter().filter(|other| other.source == Source::Store).count();
-        if stored < MAX_APPLICATIONS { Ok(settings) } else { Err(AdminRefusal::TooManyApplications.into()) }
-    }
-
-    async fn update_application(
+    /// Checks an application against the others, the groups and the configuration, and returns its stored form. What it
+    /// keeps of `current` is not checked again, so that a new file never stands in the way of another change.
+    fn check_application(
         &self,
-        client_id: &str,
-        action: Action,
-        change: impl Fn(&mut Application),
-    ) -> Result<Application> {
-        let key = tables::application(client_id);
-        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
-        loop {
-            let mut application = tx.get(&key).await?.ok_or(AdminRefusal::NoApplication)?;
-            change(&mut application);
-            tx.put(&key, &application, None)?;
-            self.audit.stage(&mut tx, self.application_event(action, &application))?;
-            if tx.commit().await? {
-                return Ok(application);
-            }
+        catalog: &Catalog,
+        application: &Application,
+        current: Option<&Application>,
+    ) -> Result<Application<GroupId>, AdminRefusal> {
+        let name = application.audit_name();
+        let keeps_name = current.is_some_and(|current| current.audit_name() == name);
+        if !keeps_name && catalog.applications().any(|other| other.audit_name() == name) {
+            return Err(AdminRefusal::ApplicationNameTaken);
+        }
+        let known_problems = current.map(|current| catalog.host_problems(current)).unwrap_or_default();
+        if let Some((host, problem)) =
+            catalog.host_problems(application).into_iter().find(|it| !known_problems.contains(it))
+        {
+            return Err(AdminRefusal::InvalidHost { host, problem });
+        }
+        if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
+            return Err(AdminRefusal::GateNeedsHttps);
+        }
+        with_group_ids(catalog, application)
+    }
+
+    async fn stage_application(
+        &self,
+        tx: &mut Transaction<'_>,
+        application: &Application<GroupId>,
+        event: AuditEvent,
+    ) -> Result<()> {
+        self.authorise_again(tx).await?;
+        self.registry.put_application(tx, application)?;
+        Ok(self.audit.stage(tx, event)?)
+    }
+
+    async fn describe_change(
+        &self,
+        catalog: &Catalog,
+        current: &Application,
+        changed: &Application,
+    ) -> Result<ApplicationChange> {
+        let impact = self.impact(current, changed, catalog.groups()).await?;
+        Ok(ApplicationChange { application: self.load_view(catalog, changed).await?, impact, saved: false })
+    }
+
+    async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
+        let last_request = self.monitor.last_requests(&[&application.id]).await?.pop().flatten();
+        Ok(self.view(catalog, application, last_request))
+    }
+
+    fn view(&self, catalog: &Catalog, application: &Application, last_request: Option<Timestamp>) -> ApplicationView {
+        ApplicationView {
+            id: application.id.clone(),
+            name: application.name.clone(),
+            client_id: application.openid().map(|_| application.id.clone()),
+            connection: match application.connection {
+                Connection::OpenId(_) => ConnectionKind::OpenId,
+                Connection::ReverseProxy(_) => ConnectionKind::ReverseProxy,
+            },
+            source: application.source,
+            level: application.requirement.level,
+            last_request_at: last_request.map(Timestamp::rfc3339),
+            warnings: catalog.warnings(application, &self.backend.settings),
+            settings: application.into(),
         }
     }
 
     fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
-        AuditEvent { application: Some(application.audit_name()), ..self.event(action) }.detail(&application.client_id)
+        AuditEvent { application: Some(application.audit_name()), ..self.event(action) }.detail(&application.id)
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.
@@ -216,11 +367,40 @@ impl AdminService {
         Secret::new(HEXLOWER.encode(bytes.expose()))
     }
 
-    fn credentials(&self, application: Application, client_secret: Option<Secret<String>>) -> ApplicationCredentials {
+    fn credentials(
+        &self,
+        catalog: &Catalog,
+        application: &Application,
+        client_secret: Option<Secret<String>>,
+    ) -> ApplicationCredentials {
         ApplicationCredentials {
-            issuer: self.provider.issuer().to_owned(),
-            client_id: application.client_id,
+            id: application.id.clone(),
+            issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
+            client_id: application.openid().map(|_| application.id.clone()),
             client_secret,
+            warnings: catalog.warnings(application, &self.backend.settings),
         }
     }
+}
+
+fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, AdminRefusal> {
+    let application = catalog.find(text).ok_or(AdminRefusal::NoApplication)?;
+    if application.source == Source::Store { Ok(application) } else { Err(AdminRefusal::ApplicationReadOnly) }
+}
+
+fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Application<GroupId>, AdminRefusal> {
+    let id = |name: &GroupName| catalog.groups().find(name).map(|group| group.id);
+    match application.groups().into_iter().find(|name| id(name).is_none()) {
+        Some(unknown) => Err(AdminRefusal::UnknownGroup(unknown)),
+        None => Ok(application.map_groups(&id)),
+    }
+}
+
+/// Names the settings that differ, for the audit log. Only the level comes with its value, because others hold addresses.
+fn changed_settings(before: &Application, after: &Application) -> String {
+    let before = json!(ApplicationFields::from(before));
+    let after = json!(ApplicationFields::from(after));
+    let changed = after.as_object().into_iter().flatten().filter(|(name, value)| before[name] != **value);
+    let names = changed.map(|(name, value)| if name == "level" { format!("level {value}") } else { name.clone() });
+    names.collect::<Vec<_>>().join(", ")
 }

@@ -10,9 +10,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::error::{AdminRefusal, Result};
-use super::operation::non_blank;
 use super::service::AdminService;
 use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
+use crate::import::non_blank;
 use crate::users::Coverage;
 use postern_core::engine::Paged;
 

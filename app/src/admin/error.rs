@@ -1,13 +1,19 @@
 //! The reasons for which an admin operation is refused.
 
 use postern_core::engine::{self, ProductRefusal};
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::{GroupName, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
 use crate::api::{Problem, ToProblem, problem_kind};
+use crate::applications::{HostProblem, InvalidField};
 use crate::import::FileProblem;
-use crate::oidc::{InvalidField, MAX_APPLICATIONS};
 use crate::ui::FlashRefusal;
+
+/// The maximum number of applications in the store. Every instance keeps them in memory.
+pub(super) const MAX_APPLICATIONS: usize = 1_000;
+
+/// The maximum number of groups, for the same reason.
+pub(super) const MAX_GROUPS: usize = 5_000;
 
 /// How many problems of a file are reported.
 const MAX_PROBLEMS: usize = 40;
@@ -42,11 +48,32 @@ pub enum AdminRefusal {
     UnknownFingerprint,
     NoHardwareToken,
     NoApplication,
-    /// The application is defined in the configuration file or by the demo.
+    /// The application is defined in a configuration file or by the demo.
     ApplicationReadOnly,
     ApplicationNameTaken,
     TooManyApplications,
     InvalidApplication(InvalidField),
+    InvalidHost {
+        host: String,
+        problem: HostProblem,
+    },
+    /// Browsers would not send the gate's cookie.
+    GateNeedsHttps,
+    /// The application is a public client, or behind a proxy.
+    NoSecret,
+    /// An application has at most two secrets.
+    PreviousSecretExists,
+    NoPreviousSecret,
+    /// The group to change does not exist.
+    NoGroup(GroupName),
+    /// A setting names a group that does not exist.
+    UnknownGroup(GroupName),
+    GroupNameTaken(GroupName),
+    /// These applications, and perhaps more, admit the group.
+    GroupInUse(Vec<String>),
+    /// A configuration file has this name.
+    GroupInFile(GroupName),
+    TooManyGroups,
     LastAdministrator,
     /// The field of this name is missing or invalid.
     Invalid(String),
@@ -95,6 +122,16 @@ impl AdminRefusal {
             Self::InvalidApplication(field) => {
                 format!("{} {}", crate::import::invalid(field.name()), field.expectation())
             }
+            Self::InvalidHost { host, problem } => problem.describe(host),
+            Self::GateNeedsHttps => t!("admin-refusal-gate-needs-https"),
+            Self::NoSecret => t!("admin-refusal-no-secret"),
+            Self::PreviousSecretExists => t!("admin-refusal-previous-secret"),
+            Self::NoPreviousSecret => t!("admin-refusal-no-previous-secret"),
+            Self::NoGroup(name) | Self::UnknownGroup(name) => t!("admin-refusal-no-group", name = name.as_str()),
+            Self::GroupNameTaken(name) => t!("admin-refusal-group-name", name = name.as_str()),
+            Self::GroupInUse(applications) => t!("admin-refusal-group-in-use", applications = applications.join(", ")),
+            Self::GroupInFile(name) => t!("admin-refusal-group-in-file", name = name.as_str()),
+            Self::TooManyGroups => t!("admin-refusal-too-many-groups", count = MAX_GROUPS),
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
             Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
@@ -166,11 +203,15 @@ impl ToProblem for AdminRefusal {
             | Self::NoInvitation
             | Self::NoHardwareToken
             | Self::NoApplication
+            | Self::NoGroup(_)
+            | Self::NoPreviousSecret
             | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
             | Self::UnknownFingerprint
             | Self::InvalidApplication(_)
+            | Self::InvalidHost { .. }
+            | Self::UnknownGroup(_)
             | Self::InvalidFile { .. }
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,
             Self::Ambiguous
@@ -178,6 +219,13 @@ impl ToProblem for AdminRefusal {
             | Self::UserNameTaken
             | Self::ApplicationNameTaken
             | Self::TooManyApplications
+            | Self::GateNeedsHttps
+            | Self::NoSecret
+            | Self::PreviousSecretExists
+            | Self::GroupNameTaken(_)
+            | Self::GroupInUse(_)
+            | Self::GroupInFile(_)
+            | Self::TooManyGroups
             | Self::LastAdministrator
             | Self::TooMany
             | Self::AuditLogModified(_)

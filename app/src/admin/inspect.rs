@@ -6,13 +6,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
 use super::error::{AdminRefusal, Result, UseCaseError};
-use super::operation::{non_blank, parse};
+use super::operation::parse;
 use super::service::{AccountRef, AdminService};
 use super::views::{
     AccountPage, AccountState, AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView,
 };
-use crate::gate::AccessVerdict;
+use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
 use crate::hardware_tokens::HardwareTokens;
+use crate::import::non_blank;
 use crate::users::records::PeopleCursor;
 use crate::users::{AccountFilter, AccountOrder, AccountStatus, FoundAccount, address_of, is_valid_invitation};
 use postern_core::assurance;
@@ -48,11 +49,12 @@ pub struct AccountQuery {
 }
 
 impl AccountQuery {
-    fn parse(&self) -> Result<AccountFilter, AdminRefusal> {
+    fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
         let status = |name| AccountStatus::ALL.into_iter().find(|status| status.name() == name);
         let status =
             non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| AdminRefusal::invalid("status")));
-        let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group"));
+        let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group")).transpose()?;
+        let group = group.map(|name| groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup(name)));
         Ok(AccountFilter {
             search: self.search.clone(),
             group: group.transpose()?,
@@ -75,10 +77,14 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.require(ReadAccounts)?;
-        let page = self.people.page(&query.parse()?, query.order()?, self.open_cursor(cursor)?, PAGE_SIZE).await?;
+        let catalog = self.registry.refresh().await?;
+        let page = self
+            .people
+            .page(&query.parse(catalog.groups())?, query.order()?, self.open_cursor(cursor)?, PAGE_SIZE)
+            .await?;
         let mut items = Vec::new();
         for found in self.repository.load_accounts(&page.ids).await? {
-            items.extend(InternalError::skip_unreadable(self.summarize(&found))?);
+            items.extend(InternalError::skip_unreadable(self.summarize(&found, catalog.groups()))?);
         }
         Ok(AccountPage { items, next: page.next, total: page.total })
     }
@@ -89,7 +95,11 @@ impl AdminService {
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
-    fn summarize(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Option<AccountSummary>, InternalError> {
+    fn summarize(
+        &self,
+        FoundAccount { id, user }: &FoundAccount,
+        groups: &Groups,
+    ) -> Result<Option<AccountSummary>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
         let sessions = sessions(user, self.backend.settings.session_timeouts, self.backend.now());
         let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
@@ -107,7 +117,7 @@ impl AdminService {
             factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
             sessions: sessions.len(),
             app_passwords: account.app_passwords.len(),
-            groups: account.groups.clone(),
+            groups: groups.names(&account.groups),
         }))
     }
 
@@ -120,7 +130,8 @@ impl AdminService {
         self.require(ReadAccounts)?;
         let found = self.find_account(account).await?;
         let now = self.backend.now();
-        let summary = self.summarize(&found)?.ok_or(AdminRefusal::NoAccount)?;
+        let catalog = self.registry.refresh().await?;
+        let summary = self.summarize(&found, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
         let factors =
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
@@ -171,7 +182,8 @@ impl AdminService {
                     reasons.push(Reason::AddressReserved);
                 }
                 reasons.extend(self.reasons_with_account(id, &user, now).await?);
-                (address, reasons, [self.gate.applications(&user), self.provider.applications(&user).await?].concat())
+                let catalog = self.registry.refresh().await?;
+                (address, reasons, catalog.verdicts(&self.principal(&user, &catalog)?, now))
             }
             Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
                 let address = account.to_string().parse().map_err(|_| AdminRefusal::NoAccount)?;
@@ -195,7 +207,13 @@ impl AdminService {
         let (host, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
         let path = format!("/{}", path.split('#').next().unwrap_or_default().strip_prefix('/').unwrap_or(path));
         let target = Target::new(scheme, host, &path).map_err(|_| AdminRefusal::invalid("url"))?;
-        Ok(self.gate.explain(&self.find_account(account).await?.user, &target))
+        let catalog = self.registry.refresh().await?;
+        let principal = self.principal(&self.find_account(account).await?.user, &catalog)?;
+        Ok(catalog.explain_url(&principal, &target, self.backend.now()))
+    }
+
+    pub(super) fn principal(&self, user: &User, catalog: &Catalog) -> Result<Principal> {
+        Ok(Principal::of(user, catalog.groups(), &self.backend.settings)?.ok_or(AdminRefusal::NoAccount)?)
     }
 
     async fn reason_without_account(&self, address: &EmailAddress) -> Result<Reason, InternalError> {

@@ -1,6 +1,7 @@
 //! Invites people, one at a time or from a file. An invitation creates the account.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use postern_core::engine::{Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
@@ -9,10 +10,11 @@ use postern_core::model::{
 };
 use postern_core::rules::limits;
 
-use super::error::{AdminRefusal, Result, UseCaseError};
+use super::error::{AdminRefusal, MAX_GROUPS, Result, UseCaseError};
 use super::invitees::InviteeFile;
 use super::service::{AdminService, account_mut};
 use super::views::{Invitation, InvitationReport};
+use crate::applications::Groups;
 use crate::audit::Action;
 use crate::import::FileProblem;
 use crate::users::{AccountFilter, AccountOrder, Invitee, UserEdit, address_factor, address_of, tables, user_names};
@@ -32,7 +34,7 @@ struct Staged {
 
 /// What an invitation does to the groups of somebody who was invited before.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Groups {
+enum EarlierGroups {
     /// For a file, which says everything about a person, and whose report names the groups that were removed.
     Replace,
     KeepUnlessGiven,
@@ -41,7 +43,7 @@ enum Groups {
 impl AdminService {
     /// Creates an invited account and emails its invitation, which admits the person even if sign-up is closed. Somebody
     /// who was invited before gets a new one, and keeps their names unless `invitee` has others. Their groups are replaced
-    /// if `invitee` has any.
+    /// if `invitee` has any. Groups that do not exist are created, and the result names them.
     ///
     /// # Errors
     ///
@@ -49,7 +51,7 @@ impl AdminService {
     /// administrator's invitation, need `accounts:manage`.
     pub async fn invite(&self, invitee: Invitee) -> Result<Invitation> {
         self.require_for(&invitee)?;
-        Ok(self.commit_invitation(&invitee, Groups::KeepUnlessGiven).await?.invitation)
+        Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
     }
 
     /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default.
@@ -81,7 +83,7 @@ impl AdminService {
                 continue;
             }
             // A trial, whose transaction is dropped.
-            match self.stage_invitation(&mut self.backend.begin(), &invitee, Groups::Replace).await {
+            match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
                 Ok(_) => invitees.push(invitee),
                 Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AccountDisabled))) => {
@@ -95,8 +97,14 @@ impl AdminService {
         if !problems.is_empty() {
             return Err(AdminRefusal::from(problems).into());
         }
+        let existing = Arc::clone(self.registry.refresh().await?.groups());
+        let named = invitees.iter().flat_map(|invitee| &invitee.groups);
+        let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
+        if existing.count() + new_groups.len() > MAX_GROUPS {
+            return Err(AdminRefusal::TooManyGroups.into());
+        }
         for invitee in invitees {
-            let staged = self.commit_invitation(&invitee, Groups::Replace).await?;
+            let staged = self.commit_invitation(&invitee, EarlierGroups::Replace).await?;
             report.add(&staged.invitation, &staged.earlier_groups);
         }
         Ok(report)
@@ -114,7 +122,9 @@ impl AdminService {
         loop {
             let resent_by = self.issue(&mut tx).await?;
             let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
-            let sent = self.send_invitation(&mut tx, &mut edit, PendingInvitation { resent_by, ..invitation })?;
+            let catalog = self.registry.current().await?;
+            let invitation = PendingInvitation { resent_by, ..invitation };
+            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups())?;
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await? {
                 return Ok(sent);
@@ -154,7 +164,9 @@ impl AdminService {
         let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
         let page = self.people.page(&filter, AccountOrder::Address, self.open_cursor(cursor)?, PAGE_SIZE).await?;
         let accounts = self.repository.load_accounts(&page.ids).await?;
-        let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, self.backend.now())).collect();
+        let catalog = self.registry.refresh().await?;
+        let now = self.backend.now();
+        let items = accounts.iter().filter_map(|found| Invitation::of(&found.user, catalog.groups(), now)).collect();
         Ok(Paged { items, next: page.next })
     }
 
@@ -163,26 +175,37 @@ impl AdminService {
         if invitee.needs_administrator() { self.require(ManageAccounts) } else { Ok(()) }
     }
 
-    async fn commit_invitation(&self, invitee: &Invitee, groups: Groups) -> Result<Staged> {
+    async fn commit_invitation(&self, invitee: &Invitee, earlier_groups: EarlierGroups) -> Result<Staged> {
         let mut tx = self.backend.begin();
         loop {
-            let staged = self.stage_invitation(&mut tx, invitee, groups).await?;
+            let staged = self.stage_invitation(&mut tx, invitee, earlier_groups).await?;
             if tx.commit().await? {
                 return Ok(staged);
             }
         }
     }
 
-    async fn stage_invitation(&self, tx: &mut Transaction<'_>, invitee: &Invitee, groups: Groups) -> Result<Staged> {
+    async fn stage_invitation(
+        &self,
+        tx: &mut Transaction<'_>,
+        invitee: &Invitee,
+        earlier_groups: EarlierGroups,
+    ) -> Result<Staged> {
         let issuer = self.issue(tx).await?;
         let mut edit = match self.edit_invited(tx, &invitee.address).await? {
             Some(edit) => edit,
             None => self.create_invited(tx, invitee).await?,
         };
-        let earlier = account_mut(&mut edit.user)?.clone();
+        let groups = self.stage_groups(tx, &invitee.groups).await?;
+        let account = account_mut(&mut edit.user)?;
+        account.groups.retain(|id| groups.all.name(*id).is_some());
+        let earlier = account.clone();
         let is_from_administrator = self.has(ManageAccounts);
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
-            self.apply_invitee(tx, &mut edit, invitee, groups).await?;
+            if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
+                account_mut(&mut edit.user)?.groups.clone_from(&groups.ids);
+            }
+            self.apply_invitee(tx, &mut edit, invitee).await?;
             PendingInvitation { expires_at: tx.now, is_revoked: false, is_from_administrator, issuer, resent_by: None }
         } else {
             // The help desk can only send an administrator's invitation again.
@@ -196,25 +219,17 @@ impl AdminService {
             |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
         let is_repetition =
             earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
-        let invitation = self.send_invitation(tx, &mut edit, invitation)?;
+        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all)?;
+        let invitation = Invitation { created_groups: groups.created, ..sent };
         self.users.save(tx, edit).await?;
-        Ok(Staged { invitation, earlier_groups: earlier.groups, is_repetition })
+        Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition })
     }
 
-    /// Gives an invited account the names, groups and language of `invitee`.
-    async fn apply_invitee(
-        &self,
-        tx: &mut Transaction<'_>,
-        edit: &mut UserEdit<'_>,
-        invitee: &Invitee,
-        groups: Groups,
-    ) -> Result<()> {
+    /// Gives an invited account the names and the language of `invitee`.
+    async fn apply_invitee(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>, invitee: &Invitee) -> Result<()> {
         let account = account_mut(&mut edit.user)?;
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
         account.language = invitee.language;
-        if groups == Groups::Replace || !invitee.groups.is_empty() {
-            account.groups.clone_from(&invitee.groups);
-        }
         let is_newly_vouched_for =
             self.has(ManageAccounts) && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
         if invitee.user_name.is_some() || is_newly_vouched_for {
@@ -277,6 +292,7 @@ impl AdminService {
         tx: &mut Transaction<'_>,
         edit: &mut UserEdit<'_>,
         invitation: PendingInvitation,
+        groups: &Groups,
     ) -> Result<Invitation> {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
@@ -284,13 +300,13 @@ impl AdminService {
         let account = account_mut(&mut edit.user)?;
         account.invitation = Some(PendingInvitation { expires_at, ..invitation });
         let mut event = self.event(Action::InvitationSent).address(&address);
-        let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
-        event.detail = (!groups.is_empty()).then(|| groups.join(" "));
+        let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
+        event.detail = (!names.is_empty()).then(|| names.join(" "));
         let email = i18n::with_language(account.language, || email::invitation(self.emails.sender(), address, now));
         self.emails.stage(tx, email)?;
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
-        Ok(Invitation::of(&edit.user, now).ok_or(AdminRefusal::NoInvitation)?)
+        Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoInvitation)?)
     }
 }
 

@@ -8,9 +8,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::error::AdminRefusal;
-use super::operation::non_blank;
-use super::service::MAX_GROUPS;
-use crate::import::{Csv, Field, FileProblem, Row, column_key, quoted};
+use super::groups::MAX_MEMBERSHIPS;
+use crate::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
 use crate::users::{Invitee, checked_display_name};
 
 /// Beside one of the other names, `address` is a postal address.
@@ -38,7 +37,7 @@ pub(super) struct InviteeFields {
     /// The user name, up to 20 characters. Needs `accounts:manage`.
     #[schema(example = "ada")]
     pub username: Option<String>,
-    /// The groups of the new account, separated by commas or semicolons.
+    /// The groups of the new account, separated by commas or semicolons. Those that do not exist are created.
     #[schema(example = "staff, finance")]
     pub groups: Option<String>,
     /// The language of the email.
@@ -70,7 +69,7 @@ pub(super) fn parse_groups(text: &str, others: &[GroupName]) -> Result<Vec<Group
     for name in text.split([',', ';']).map(str::trim).filter(|name| !name.is_empty()) {
         groups.insert(name.parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)))?);
     }
-    if groups.len() > MAX_GROUPS {
+    if groups.len() > MAX_MEMBERSHIPS {
         return Err(AdminRefusal::invalid("groups"));
     }
     Ok(groups.into_iter().collect())
@@ -163,7 +162,7 @@ mod tests {
 
     #[test]
     fn name_with_a_space_is_never_split_into_groups() {
-        for list in ["staff,admins", "Staff, Admins", "staff;admins;"] {
+        for list in ["staff,admins", "staff, admins, Staff", "staff;admins;"] {
             let groups = parse_groups(list, &[]).expect(list);
             assert_eq!(groups.iter().map(GroupName::as_str).collect::<Vec<_>>(), ["admins", "staff"]);
         }

@@ -8,6 +8,7 @@ use utoipa::ToSchema;
 use super::error::{AdminRefusal, Result};
 use super::service::{AccountRef, AdminService};
 use super::views::IssuedRecoveryLink;
+use crate::import::non_blank;
 
 /// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group` and
 /// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
@@ -40,8 +41,8 @@ pub enum OperationKind {
 pub struct AccountOperation {
     pub action: OperationKind,
     /// The factor id for `remove-factor`, the device id for `sign-out-device`, the fingerprint for `approve-key`, the
-    /// serial number for `assign-token`, the new name or address, the group, or the role: `administrator`, `help-desk`
-    /// or `auditor`.
+    /// serial number for `assign-token`, the new name or address, the name of an existing group, or the role:
+    /// `administrator`, `help-desk` or `auditor`.
     #[schema(example = "staff")]
     pub value: Option<String>,
     /// For `grant-role`: the fingerprint of the key to confirm for the role.
@@ -74,8 +75,8 @@ impl AdminService {
             OperationKind::AssignToken => self.assign_token(value, Some(account)).await,
             OperationKind::SetName => self.set_display_name(account, value).await,
             OperationKind::SetAddress => self.set_address(account, &parse(value, "address")?).await,
-            OperationKind::AddGroup => self.set_group(account, &parse(value, "group")?, true).await,
-            OperationKind::RemoveGroup => self.set_group(account, &parse(value, "group")?, false).await,
+            OperationKind::AddGroup => self.add_to_existing_group(account, &parse(value, "group")?).await,
+            OperationKind::RemoveGroup => self.remove_from_group(account, &parse(value, "group")?).await,
             OperationKind::GrantRole => self.grant_role(account, parse(value, "role")?, fingerprint).await,
             OperationKind::RevokeRole => self.revoke_role(account).await,
             OperationKind::Disable => self.disable(account).await,
@@ -89,9 +90,4 @@ impl AdminService {
 /// Parses the value of a field.
 pub(super) fn parse<T: FromStr>(text: &str, field: &str) -> Result<T, AdminRefusal> {
     text.trim().parse().map_err(|_| AdminRefusal::invalid(field))
-}
-
-/// Returns the trimmed text of a field, unless it is missing or blank.
-pub(super) fn non_blank(text: Option<&String>) -> Option<&str> {
-    text.map(|text| text.trim()).filter(|text| !text.is_empty())
 }

@@ -8,12 +8,12 @@ use super::error::{AdminRefusal, Result};
 use super::operator::Operator;
 use super::views::IssuedRecoveryLink;
 use crate::account::{AccountDeletion, DeletionReason};
+use crate::applications::{Monitor, Registry};
 use crate::audit::{Action, AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::clients::{Clients, Suspension};
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
-use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::oidc::Provider;
 use crate::upkeep::Upkeep;
@@ -26,14 +26,11 @@ use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, DeviceHandle, EmailAddress, EventSource, FactorId, GroupName, PendingInvitation, Permission, RecoveryLink,
-    Refusal, Secret, User, UserId,
+    Account, DeviceHandle, EmailAddress, EventSource, FactorId, PendingInvitation, Permission, RecoveryLink, Refusal,
+    Secret, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
-
-/// Maximum groups per account. Forward auth sends them all in one header.
-pub(super) const MAX_GROUPS: usize = 32;
 
 /// Names an account: by its id, its user name or its address. A former address finds it only to show, disable or delete
 /// it.
@@ -51,7 +48,8 @@ pub struct AdminService {
     pub(crate) emails: EmailQueue,
     pub(crate) email_codes: EmailCodes,
     pub(crate) hardware_tokens: HardwareTokens,
-    pub(crate) gate: Gate,
+    pub(crate) registry: Registry,
+    pub(crate) monitor: Monitor,
     pub(crate) provider: Provider,
     pub(crate) clients: Clients,
     pub(crate) deletion: AccountDeletion,
@@ -222,7 +220,13 @@ impl AdminService {
                 && is_valid_invitation(&mut tx, invitation).await?
             {
                 let resent_by = self.issue(&mut tx).await?;
-                self.send_invitation(&mut tx, &mut edit, PendingInvitation { resent_by, ..invitation })?;
+                let catalog = self.registry.current().await?;
+                self.send_invitation(
+                    &mut tx,
+                    &mut edit,
+                    PendingInvitation { resent_by, ..invitation },
+                    catalog.groups(),
+                )?;
             }
             let Change { event, notification } = self.notified_change(AccountChange::AddressChanged(new.masked()));
             self.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
@@ -294,26 +298,6 @@ impl AdminService {
         self.update_account(found.id, |UserEdit { user, .. }| {
             account_mut(user)?.display_name.clone_from(&name);
             Ok(self.event(Action::AccountRenamed).into())
-        })
-        .await
-    }
-
-    /// Sets an account's group membership. Groups are used in forward auth rules and passed to applications.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::apply`].
-    pub async fn set_group(&self, account: AccountRef<'_>, group: &GroupName, is_member: bool) -> Result<()> {
-        self.update_account(self.find_target(ManageAccounts, account).await?.id, |UserEdit { user, .. }| {
-            let groups = &mut account_mut(user)?.groups;
-            groups.retain(|current| current != group);
-            if is_member {
-                if groups.len() == MAX_GROUPS {
-                    return Err(AdminRefusal::TooMany.into());
-                }
-                groups.insert(groups.partition_point(|current| current < group), group.clone());
-            }
-            Ok(self.event(if is_member { Action::GroupJoined } else { Action::GroupLeft }).detail(group).into())
         })
         .await
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::gate::ApplicationVerdict;
+use crate::applications::{ApplicationVerdict, Groups};
 use crate::hardware_tokens::InventoryRecord;
 use crate::import::FileProblem;
 use crate::oidc::DeviceView;
@@ -258,7 +258,7 @@ pub struct Diagnosis {
     /// What prevents signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
     #[schema(value_type = Vec<Object>)]
     pub reasons: Vec<Reason>,
-    /// The applications behind the gate. Each has a `name`, a `url` and an `access` with a `verdict`.
+    /// The applications. Each has a `name`, a `url` and an `access` with a `verdict`.
     #[schema(value_type = Vec<Object>)]
     pub applications: Vec<ApplicationVerdict>,
 }
@@ -276,6 +276,9 @@ pub struct Invitation {
     /// The groups that the account starts with.
     #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
+    /// Those of the groups that sending the invitation has created.
+    #[schema(value_type = Vec<String>)]
+    pub created_groups: Vec<GroupName>,
     /// When the invitation expires.
     pub until: String,
     /// Whether it has expired.
@@ -284,14 +287,15 @@ pub struct Invitation {
 
 impl Invitation {
     /// Returns `None` unless the user is an account with an invitation that was not revoked.
-    pub(super) fn of(user: &User, now: Timestamp) -> Option<Self> {
+    pub(super) fn of(user: &User, groups: &Groups, now: Timestamp) -> Option<Self> {
         let account = user.account.as_ref()?;
         let invitation = account.invitation.filter(|invitation| !invitation.is_revoked)?;
         Some(Self {
             address: (&address_of(user).ok()??).into(),
             display_name: account.display_name.clone(),
             user_name: account.user_name.to_string(),
-            groups: account.groups.clone(),
+            groups: groups.names(&account.groups),
+            created_groups: Vec::new(),
             until: invitation.expires_at.rfc3339(),
             expired: invitation.expires_at <= now,
         })
@@ -316,6 +320,8 @@ pub struct InvitationReport {
     /// The groups that were taken from earlier invitations, each with the number of these.
     #[schema(example = json!({}))]
     pub removed_groups: BTreeMap<String, usize>,
+    /// The groups that did not exist, and were created.
+    pub created_groups: Vec<String>,
     /// The columns of the file that were not read.
     pub ignored_columns: Vec<String>,
 }
@@ -324,6 +330,7 @@ impl InvitationReport {
     /// Counts an invitation that was sent. `earlier_groups` are those of the invitation that it has replaced.
     pub(super) fn add(&mut self, invitation: &Invitation, earlier_groups: &[GroupName]) {
         self.invited += 1;
+        self.created_groups.extend(invitation.created_groups.iter().map(ToString::to_string));
         for group in &invitation.groups {
             *self.groups.entry(group.to_string()).or_default() += 1;
         }
@@ -335,7 +342,7 @@ impl InvitationReport {
     /// Returns a summary in the current language: a line with the numbers, then the groups, the ignored columns and a
     /// line for each skipped person. Each list is cut after `max_listed` entries.
     pub fn describe(&self, max_listed: usize) -> String {
-        let Self { invited, already_invited, have_account, skipped, groups, removed_groups, ignored_columns } = self;
+        let Self { invited, already_invited, have_account, skipped, groups, removed_groups, .. } = self;
         let list = |groups: &BTreeMap<String, usize>| {
             first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
         };
@@ -349,10 +356,14 @@ impl InvitationReport {
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));
         }
+        if !self.created_groups.is_empty() {
+            let names = first_entries(self.created_groups.iter().cloned(), max_listed);
+            lines.push(t!("import-groups-created", groups = names.join(", ")));
+        }
         if !removed_groups.is_empty() {
             lines.push(t!("import-groups-removed", groups = list(removed_groups)));
         }
-        lines.extend(describe_omissions(ignored_columns, skipped, max_listed));
+        lines.extend(describe_omissions(&self.ignored_columns, skipped, max_listed));
         lines.join("\n")
     }
 }

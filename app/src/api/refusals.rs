@@ -47,7 +47,7 @@ refusals! {
     AdminRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, WRONG_ADMIN_CREDENTIALS, THROTTLED, BUSY, OVERLOADED;
     /// A route of the admin API that takes a bearer token.
     TokenRoute: MALFORMED, BAD_SETTING, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, INVALID_TOKEN, FORBIDDEN, TOO_MANY_REFUSALS;
-    /// The route names an account, an invitation or a hardware token.
+    /// The route names an account, an invitation, a hardware token, an application or a group.
     AdminObject: NO_ADMIN_OBJECT, ADMIN_CONFLICT;
     /// The route reads a file on the work queue.
     FileImport: OVERLOADED;

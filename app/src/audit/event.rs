@@ -67,6 +67,7 @@ actions! {
     ApplicationOpened "application.opened",
     ApplicationRegistered "application.registered",
     ApplicationRemoved "application.removed",
+    ApplicationSecretRemoved "application.secret_removed",
     ApplicationSecretReplaced "application.secret_replaced",
     EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
@@ -81,6 +82,9 @@ actions! {
     FactorThrottled "factor.throttled",
     FactorVerified "factor.verified",
     FactorsReset "factor.reset",
+    GroupChanged "group.changed",
+    GroupCreated "group.created",
+    GroupDeleted "group.deleted",
     GroupJoined "group.joined",
     GroupLeft "group.left",
     HardwareTokenAssigned "hardware_token.assigned",
@@ -243,7 +247,7 @@ pub struct AuditEvent {
     pub action: Action,
     pub actor: Actor,
     pub subject: Option<Subject>,
-    /// The host of an application behind the gate, or the lower-case name of an OpenID Connect application.
+    /// The lower-case name of an application, or its host if it is in the rules file.
     pub application: Option<String>,
     pub factor: Option<FactorKind>,
     /// The level of the actor's session.

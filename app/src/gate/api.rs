@@ -226,7 +226,7 @@ impl ForwardAuth {
         if let GateRefusal::Unmatched(unmatched) = refusal {
             return Ok(page::no_rule(site, *unmatched, host).into_response());
         }
-        let needs_code = gate.settings().cookie_domain(host).is_some_and(|domain| !gate.is_own_domain(domain));
+        let needs_code = gate.cookie_domain(host).is_some_and(|domain| !gate.is_own_domain(&domain));
         let nonce = needs_code.then(|| gate.tokens.nonce(headers));
         let cookie = nonce.clone().and_then(nonce_cookie);
         let (url, form_action) = if method.is_get() {
@@ -283,7 +283,7 @@ impl ForwardAuth {
     async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
         Ok(match self.gate.tokens.redeem_code(code).await? {
-            Some(grant) if self.gate.settings().cookie_domain(target.host()) == Some(&grant.pass.domain) => {
+            Some(grant) if self.gate.cookie_domain(target.host()).as_ref() == Some(&grant.pass.domain) => {
                 // Tabs that open at once overwrite each other's nonce. Those that lose still keep their URL.
                 let cookie = if grant.is_for(headers) { grant.pass.header() } else { None };
                 family.redirect(grant.return_to, cookie)

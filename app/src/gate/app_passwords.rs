@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::error::AppPasswordRefusal;
-use super::service::{Gate, GateRequest, Identity, check_each, check_session};
+use super::error::{AppPasswordRefusal, GateRefusal};
+use super::service::{Gate, GateRequest, Identity, audit_name, check_each, check_session, identity, principal_of};
+use crate::applications::{Catalog, Groups, Principal};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
 use crate::users::{ApplicationAccess, AuthEvent, SessionState, address_of, checked_name, log, tables};
@@ -12,11 +13,11 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, EmailAddress, GroupName, LastUse, Membership, Network, Refusal, Secret, Session,
+    AppPassword, AppPasswordValue, EmailAddress, GroupId, LastUse, Membership, Network, Refusal, Secret, Session,
     SessionContext, SessionHandle, SessionKind, User,
 };
 use postern_core::port::{Count, Expect, Revision};
-use postern_core::rules::gate::{Access, HostPattern, Requirement};
+use postern_core::rules::gate::{HostPattern, Requirement, Rules};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
@@ -47,22 +48,28 @@ pub struct AppPasswordRequest<'a> {
 }
 
 impl Gate {
-    /// Returns whether any access rule requires sign-in.
+    /// Returns whether any application behind the gate admits accounts.
     pub fn has_applications(&self) -> bool {
-        self.settings().rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
+        let catalog = self.registry.last_known();
+        let mut behind_proxy = catalog.applications().filter(|application| application.proxy().is_some());
+        behind_proxy.any(|application| application.requirements().iter().any(|it| !it.members.is_empty()))
     }
 
     /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its
     /// access rules and that rule has no `max_age`.
     pub fn offered_hosts(&self, state: &SessionState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
-        let (Some(account), Ok(Some(address))) = (state.account(), state.address()) else { return offered };
-        for rule in self.settings().rules.iter() {
-            let Some(requirement) = rule.requirement().and_then(|first| first.for_account(&address, &account.groups))
+        let catalog = self.registry.last_known();
+        let Ok(principal) = principal_of(state, &catalog, &self.backend.settings) else { return offered };
+        for rule in catalog.all_rules().iter().flat_map(Rules::iter) {
+            let first = rule.requirement();
+            let Some(requirement) = first.and_then(|first| first.for_account(&principal.address, &principal.groups))
             else {
                 continue;
             };
-            if requirement.max_age.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
+            if requirement.max_age.is_some()
+                || check_session(requirement, &principal, state, state.level, state.now).is_err()
+            {
                 continue;
             }
             let level = requirement.level;
@@ -137,20 +144,20 @@ impl Gate {
         request: GateRequest<'_>,
         password: &str,
     ) -> Result<Identity, UseCaseError<AppPasswordRefusal>> {
-        let settings = self.settings();
-        let checked = self.requirements(&settings, request.target, request.method);
-        let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))? else {
+        let catalog = self.catalog_for(request.target).await?;
+        let received = self.receive(&catalog, request).await.map_err(AppPasswordRefusal::Gate);
+        let Some((requirements, _)) = received.map_err(UseCaseError::Refused)? else {
             return Ok(Identity::default());
         };
         let network = request.network;
         let value = password.parse::<AppPasswordValue>().ok();
         if let Some(value) = &value
-            && let Some(mut state) = self.authenticate_app_password(value, request, &requirements).await?
+            && let Some(mut state) =
+                self.authenticate_app_password(value, request, &requirements, catalog.groups()).await?
         {
-            let checked =
-                check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
-            let address = checked.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
-            let application = request.target.host();
+            let admitted = self.admit_app_password(&catalog, request, &requirements, &state).await;
+            let principal = admitted.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
+            let application = &audit_name(&catalog, request.target);
             let access = ApplicationAccess { application, by: ActorKind::AppPassword, level: state.level, network };
             // An app password has no session, so its first access of each day is audited.
             let name = format!("{} {application}", epoch_day(state.now));
@@ -159,7 +166,7 @@ impl Gate {
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))
             };
             self.users.record_access(&mut state, access, remember).await?;
-            return Ok(self.identity(&state, state.level, &address));
+            return Ok(identity(&catalog, &state, state.level, principal));
         }
         let id = value.map(|value| value.id.to_string()).unwrap_or_default();
         let count = self.backend.count_auth_failure(network, "app-password-refusals", &id, self.backend.now()).await?;
@@ -170,6 +177,22 @@ impl Gate {
         Err(UseCaseError::Refused(AppPasswordRefusal::Wrong))
     }
 
+    /// Checks the account of a valid app password. It cannot step up, so every refusal is recorded.
+    async fn admit_app_password(
+        &self,
+        catalog: &Catalog,
+        request: GateRequest<'_>,
+        requirements: &[&Requirement],
+        state: &SessionState,
+    ) -> Result<Principal, UseCaseError<GateRefusal>> {
+        let principal = principal_of(state, catalog, &self.backend.settings)?;
+        let checked = check_each(requirements, |it| check_session(it, &principal, state, state.level, state.now));
+        if let Err(UseCaseError::Refused(refusal)) = checked {
+            self.record_refusal(catalog, request, refusal, Some(state)).await;
+        }
+        checked.map(|()| principal)
+    }
+
     /// Returns the account state for an app password, or `None` if the password is invalid, expired or not scoped to
     /// the request. Updates its last-used time at most once a minute.
     async fn authenticate_app_password(
@@ -177,6 +200,7 @@ impl Gate {
         value: &AppPasswordValue,
         request: GateRequest<'_>,
         requirements: &[&Requirement],
+        groups: &Groups,
     ) -> Result<Option<SessionState>, InternalError> {
         let now = self.backend.now();
         let Some((user, revision)) = self.repository.load(value.user, now).await? else {
@@ -188,8 +212,9 @@ impl Gate {
         let Some((pattern, level)) = find_host(password, request.target.host()) else { return Ok(None) };
         // The owner has not chosen the hosts that a later group or address brings within reach of a wildcard.
         if let (HostPattern::Wildcard(_), Some(creator)) = (&pattern, &password.created_by) {
-            let admits = |address: &EmailAddress, groups: &[GroupName]| {
-                let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, groups));
+            let admits = |address: &EmailAddress, ids: &[GroupId]| {
+                let names = groups.names(ids);
+                let mut rules = requirements.iter().map(|requirement| requirement.for_account(address, &names));
                 rules.all(|rule| rule.is_some_and(|rule| rule.level <= level && rule.max_age.is_none()))
             };
             if !admits(&creator.address, &creator.groups)

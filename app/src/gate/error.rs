@@ -5,6 +5,9 @@ use postern_core::model::Timestamp;
 use postern_core::rules::gate::{Shortfall, Unmatched};
 use serde::{Deserialize, Serialize};
 
+use crate::applications::{Principal, RefusedRequest};
+use crate::users::SessionState;
+
 /// The state of a request's gate cookie, the *pass*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PassState {
@@ -35,6 +38,38 @@ impl GateRefusal {
     /// Returns whether a sign-in or step-up can resolve the refusal.
     pub const fn is_resolvable(self) -> bool {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
+    }
+
+    /// Returns whether the account stays refused until it gets another factor, or an operator acts.
+    pub(crate) const fn is_final_for(self, principal: &Principal) -> bool {
+        match self {
+            Self::Unmatched(_) | Self::Session(Shortfall::Account) | Self::SecondFactorNeeded => true,
+            Self::Session(Shortfall::Level(level)) => principal.reachable_level < level,
+            Self::SignIn(_) | Self::Session(Shortfall::Mailbox | Shortfall::Fresh(_)) => false,
+        }
+    }
+
+    /// Describes the refusal of a request for `path`, for operators.
+    pub(crate) fn to_record(self, state: Option<&SessionState>, path: Option<&str>, at: Timestamp) -> RefusedRequest {
+        let description = match self {
+            Self::Unmatched(Unmatched::NoRule) => "no rule covers the request".to_owned(),
+            Self::Unmatched(Unmatched::AmbiguousPath) => {
+                "the path is ambiguous, and no rule covers all paths".to_owned()
+            }
+            Self::SignIn(_) => "nobody is signed in".to_owned(),
+            Self::Session(Shortfall::Account) => "the account is not among those who are admitted".to_owned(),
+            Self::Session(Shortfall::Mailbox) => "the account must verify its email address".to_owned(),
+            Self::Session(Shortfall::Level(level)) => format!("this needs level {level}"),
+            Self::Session(Shortfall::Fresh(_)) => "this needs a factor that was verified recently".to_owned(),
+            Self::SecondFactorNeeded => "the account must add a second factor".to_owned(),
+        };
+        RefusedRequest {
+            at,
+            account: state.and_then(SessionState::account).map(|account| account.user_name.to_string()),
+            error: self.name().replace(' ', "_"),
+            description,
+            value: path.map(str::to_owned),
+        }
     }
 
     /// Returns the gate cookie state implied by this denial.

@@ -57,7 +57,7 @@ async fn load_page() -> UiResult {
     }
     let host = target.host();
     let state = request.state().await?;
-    let pass = match gate.issue_pass(&target, &method, &state) {
+    let pass = match gate.issue_pass(&target, &method, &state, request.context.network).await {
         Ok(pass) => pass,
         Err(UseCaseError::InternalError(error)) => return Err(error.into()),
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SignIn)),

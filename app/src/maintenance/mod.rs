@@ -15,7 +15,7 @@ mod version;
 pub use backup::{BackupSealer, is_unique_key, undo_move};
 pub use certificates::Certificates;
 pub use master_keys::OLD_KEY_GRACE_PERIOD;
-pub(crate) use open::open_store;
+pub(crate) use open::{StoreIdentity, open_store};
 pub use open::{StoreState, check, seal_canary};
 pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Snapshot};
 pub use rotation::RotationCounts;

@@ -5,7 +5,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Store, StoreError, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are rejected.
-pub(super) const STORE_VERSION: u32 = 6;
+pub(super) const STORE_VERSION: u32 = 7;
 
 /// The version that Postern 0.1.0 wrote, and that `postern upgrade` converts.
 pub(super) const PREVIOUS_STORE_VERSION: u32 = 5;

@@ -10,8 +10,7 @@ use postern_core::port::{Count, Expect, Window};
 use postern_core::rules::gate::Requirement;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
-use super::application::Application;
-use super::claims::{Authentication, Scope};
+use super::claims::Authentication;
 use super::error::ErrorCode::{InvalidClient, InvalidRequest};
 use super::error::Result;
 use super::grant::{CODE_LIFETIME, Code, Grant};
@@ -20,8 +19,9 @@ use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
 use super::token::{Token, TokenKind};
+use crate::applications::{OpenIdApplication, Principal, Scope};
 use crate::audit::{Action, AuditEvent};
-use crate::gate::{self, GateRefusal, PassState, check_session};
+use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
 use crate::ui::PendingId;
 use crate::users::SessionState;
 
@@ -48,9 +48,10 @@ impl Provider {
         &self,
         parameters: &Parameters,
         network: Network,
-    ) -> Result<(Arc<Application>, Callback)> {
-        let application = self.registry.find(parameters.required("client_id")?).await?;
+    ) -> Result<(Arc<OpenIdApplication>, Callback)> {
+        let application = self.registry.find_client(parameters.required("client_id")?).await?;
         let application = application.ok_or_else(|| InvalidClient.because("client_id is not registered"))?;
+        self.monitor.note_request(&application.id);
         let callback = Callback::parse(parameters, &application).map_err(Into::into);
         Ok((application.clone(), self.record_if_refused(&application, network, callback).await?))
     }
@@ -62,12 +63,12 @@ impl Provider {
     pub async fn read_request(
         &self,
         parameters: &Parameters,
-        application: &Application,
+        application: &OpenIdApplication,
         callback: &Callback,
     ) -> Result<AuthorizationRequest> {
         let mut request = AuthorizationRequest::parse(parameters, application, callback, self.issuer())?;
         if let Some(token) = parameters.optional("id_token_hint")? {
-            let hint = self.read_hint(token).await?.filter(|hint| hint.aud == application.client_id);
+            let hint = self.read_hint(token).await?.filter(|hint| hint.aud == application.id);
             request.subject = Some(hint.ok_or_else(|| InvalidRequest.because("id_token_hint is invalid"))?.sub);
         }
         Ok(request)
@@ -82,7 +83,7 @@ impl Provider {
         &self,
         context: &SessionContext,
         state: &SessionState,
-        application: &Application,
+        application: &OpenIdApplication,
         request: &AuthorizationRequest,
         requested_at: Timestamp,
     ) -> gate::Result<Authorization> {
@@ -93,7 +94,10 @@ impl Provider {
         let (Some(account), Some(origin)) = (state.account(), user.session_origin(session.handle)) else {
             return Err(GateRefusal::SignIn(PassState::Invalid).into());
         };
-        let mut requirement = application.settings.requirement.clone();
+        // The requirement and the account's groups must be of one moment, because a group can be renamed.
+        let catalog = self.registry.current().await?;
+        let mut requirement = catalog.client(&application.id)?.map_or(Requirement::NOBODY, |it| it.requirement.clone());
+        let principal = principal_of(state, &catalog, &self.backend.settings)?;
         let mut scopes = request.scopes.clone();
         // A refresh token would let the application go on without the fresh factor that it needs.
         scopes.retain(|scope| *scope != Scope::OfflineAccess || requirement.max_age.is_none());
@@ -102,7 +106,17 @@ impl Provider {
         if is_program {
             requirement.max_age = Some(MAX_PROOF_AGE);
         }
-        let mut authentication = authenticate(state, &requirement, request, requested_at)?;
+        let authentication = authenticate(state, &principal, &requirement, request, requested_at);
+        // The request may ask for more than the application does, which says nothing about the account.
+        if authentication.is_err()
+            && let Err(gate::UseCaseError::Refused(refusal)) =
+                check_session(&requirement, &principal, state, state.level, state.now)
+            && refusal.is_final_for(&principal)
+        {
+            let refusal = refusal.to_record(Some(state), None, state.now);
+            self.monitor.record_refusal(&application.id, refusal, context.network).await;
+        }
+        let mut authentication = authentication?;
         if is_program {
             let fresh = assurance::fresh_strength(user, session.handle, state.now).unwrap_or_default();
             authentication.level = authentication.level.limited_to(fresh);
@@ -123,7 +137,7 @@ impl Provider {
         let code = Token { kind: TokenKind::Code, user: session.user, grant: entropy.id(), secret };
         let grant = Grant {
             id: code.grant,
-            client_id: application.client_id.clone(),
+            client_id: application.id.clone(),
             browser: origin.device,
             browser_name: origin.browser.clone(),
             network: context.network.to_string(),
@@ -153,10 +167,10 @@ impl Provider {
     pub(super) async fn is_completed(
         &self,
         context: &SessionContext,
-        application: &Application,
+        application: &OpenIdApplication,
         id: PendingId,
     ) -> Result<bool, InternalError> {
-        let grants = self.grants.list(context.session.user, Some(&application.client_id)).await?;
+        let grants = self.grants.list(context.session.user, Some(&application.id)).await?;
         Ok(grants.iter().any(|grant| grant.pending_id == Some(id)))
     }
 
@@ -164,7 +178,7 @@ impl Provider {
     async fn record_first_access(
         &self,
         context: &SessionContext,
-        application: &Application,
+        application: &OpenIdApplication,
     ) -> postern_core::engine::Result<()> {
         let name = application.audit_name();
         let recorded = self.users.update(context, |user, effects| {
@@ -186,6 +200,7 @@ impl Provider {
 /// `acr_values`, reports the highest.
 fn authenticate(
     state: &SessionState,
+    principal: &Principal,
     minimum: &Requirement,
     request: &AuthorizationRequest,
     requested_at: Timestamp,
@@ -197,7 +212,7 @@ fn authenticate(
     let max_age = [max_age, minimum.max_age].into_iter().flatten().min();
     let check = |level: u8| -> gate::Result<Authentication> {
         let requirement = Requirement { level: level.max(minimum.level), max_age, ..minimum.clone() };
-        check_session(&requirement, state, state.level, state.now)?;
+        check_session(&requirement, principal, state, state.level, state.now)?;
         Ok(Authentication::new(state, level, requirement.level)?)
     };
     let levels = if request.levels.is_empty() { &[3, 2, 1][..] } else { &request.levels };

@@ -1,4 +1,4 @@
-//! Scopes, and the claims about a person and their authentication.
+//! The claims about a person and their authentication.
 
 use std::collections::BTreeSet;
 
@@ -9,6 +9,7 @@ use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
+use crate::applications::{Groups, Scope, Scopes};
 use crate::users::{SessionState, address_of};
 
 const ACR_PREFIX: &str = "urn:postern:level:";
@@ -16,44 +17,13 @@ const ACR_PREFIX: &str = "urn:postern:level:";
 /// The members of an ID token or a userinfo response.
 pub type Claims = Map<String, Value>;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Scope {
-    OpenId,
-    Profile,
-    Email,
-    Groups,
-    OfflineAccess,
-}
-
-pub(super) type Scopes = BTreeSet<Scope>;
-
-impl Scope {
-    pub const ALL: [Self; 5] = [Self::OpenId, Self::Profile, Self::Email, Self::Groups, Self::OfflineAccess];
-
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::OpenId => "openid",
-            Self::Profile => "profile",
-            Self::Email => "email",
-            Self::Groups => "groups",
-            Self::OfflineAccess => "offline_access",
-        }
-    }
-
-    /// Parses a list of scopes. Unknown ones are ignored, and `openid` is implied.
-    pub(super) fn parse_list(text: &str) -> Scopes {
-        let is_requested = |scope: &Self| *scope == Self::OpenId || text.split(' ').any(|name| name == scope.name());
-        Self::ALL.into_iter().filter(is_requested).collect()
-    }
-}
-
 /// Returns the `acr` value of a level.
 pub(super) fn acr(level: u8) -> String {
     format!("{ACR_PREFIX}{level}")
 }
 
 /// Returns the claims about an account that the scopes cover (OpenID Connect Core §5.4).
-pub(super) fn about(id: UserId, user: &User, scopes: &Scopes) -> Result<Claims, InternalError> {
+pub(super) fn about(id: UserId, user: &User, groups: &Groups, scopes: &Scopes) -> Result<Claims, InternalError> {
     let mut claims = Claims::new();
     let mut add = |name: &str, value: Value| claims.insert(name.to_owned(), value);
     add("sub", json!(id));
@@ -71,7 +41,7 @@ pub(super) fn about(id: UserId, user: &User, scopes: &Scopes) -> Result<Claims, 
         add("email_verified", json!(is_verified));
     }
     if scopes.contains(&Scope::Groups) {
-        add("groups", json!(account.groups));
+        add("groups", json!(groups.names(&account.groups)));
     }
     Ok(claims)
 }

@@ -3,11 +3,13 @@
 use std::cmp::Reverse;
 
 use postern_core::engine::InternalError;
-use postern_core::model::{BrowserName, DeviceHandle, Timestamp, User, UserId};
+use postern_core::model::{BrowserName, DeviceHandle, SessionOrigin, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::grants::known_client;
 use super::provider::Provider;
+use crate::applications::Catalog;
 
 /// A browser, or a native program with a refresh token, that is signed in to an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -60,7 +62,7 @@ impl Provider {
         let now = self.backend.now();
         let has_grants = user.account.as_ref().is_some_and(|account| account.has_grants);
         let mut grants = if has_grants { self.grants.list(id, None).await? } else { Vec::new() };
-        let applications = self.grants.applications_of(&grants).await?;
+        let catalog = self.registry.current().await?;
         let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
         let sessions = origins.filter(|origin| settings.session_timeouts.is_live(origin, now)).map(|origin| Device {
             handle: origin.device,
@@ -68,18 +70,18 @@ impl Provider {
             browser: origin.browser.clone(),
             network: origin.network.clone(),
             last_used_at: origin.seen_at,
-            applications: Vec::new(),
+            applications: opened_behind_proxy(&catalog, origin),
         });
         let mut devices: Vec<_> = sessions.collect();
         // A device without a session is described by the grant that was used last.
         grants.sort_by_key(|grant| Reverse(grant.last_used_at()));
         for grant in grants {
-            let Some(application) = applications.get(&grant.client_id) else { continue };
-            let has_left = grant.is_program && !grant.can_refresh(application, now);
-            if has_left || !grant.is_valid(user, application, settings, now) {
+            let Some(application) = known_client(&catalog, &grant.client_id) else { continue };
+            let has_left = grant.is_program && !grant.can_refresh(&application, now);
+            if has_left || !grant.is_valid(user, &catalog, settings, now)? {
                 continue;
             }
-            let name = application.settings.name.clone();
+            let name = application.name.clone();
             let handle = grant.device();
             let last_used_at = grant.last_used_at();
             if let Some(device) = devices.iter_mut().find(|device| device.handle == handle) {
@@ -103,4 +105,10 @@ impl Provider {
         devices.sort_by_key(|device| Reverse(device.last_used_at));
         Ok(devices)
     }
+}
+
+/// Returns the applications behind the gate that a session has opened. Hosts under a wildcard cannot be named.
+fn opened_behind_proxy(catalog: &Catalog, session: &SessionOrigin) -> Vec<String> {
+    let opened = catalog.applications().filter(|it| it.proxy().is_some() && session.opened.contains(&it.audit_name()));
+    opened.map(|application| application.name.clone()).collect()
 }

@@ -3,7 +3,10 @@
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
 use postern_core::engine;
+use postern_core::model::Network;
 use serde_json::json;
+
+use crate::applications::{Monitor, RefusedRequest};
 
 /// The value of `error`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -65,6 +68,15 @@ pub struct OAuthError {
 impl OAuthError {
     pub(super) fn with_value(self, value: impl Into<String>) -> Self {
         Self { value: Some(value.into()), ..self }
+    }
+
+    /// Logs the refusal, and keeps it for the operators of its application.
+    pub(super) async fn record(&self, monitor: &Monitor, client_id: &str, network: Network) {
+        let Self { code, description, value } = self.clone();
+        tracing::info!(target: "postern::oidc", client_id, error = code.name(), description, %network, "refused");
+        let refusal =
+            RefusedRequest { at: monitor.now(), account: None, error: code.name().to_owned(), description, value };
+        monitor.record_refusal(client_id, refusal, network).await;
     }
 
     /// Returns the 421 response for a request with an unknown `Host`. `origin` is the public origin.

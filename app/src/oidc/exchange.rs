@@ -10,8 +10,7 @@ use postern_core::port::Expect;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::application::Application;
-use super::claims::{self, Claims, Scope, Scopes, acr};
+use super::claims::{self, Claims, acr};
 use super::error::ErrorCode::{
     InvalidClient, InvalidGrant, InvalidRequest, InvalidScope, InvalidToken, UnsupportedGrantType,
 };
@@ -22,6 +21,7 @@ use super::keys::{JwtType, KeyRing};
 use super::provider::Provider;
 use super::request::Parameters;
 use super::token::{Hash, Token, TokenKind};
+use crate::applications::{Groups, OpenIdApplication, Scope, Scopes};
 use crate::audit::{Action, Actor, AuditEvent};
 use crate::users;
 
@@ -96,7 +96,7 @@ impl Presented {
         &self,
         hash: Hash,
         grant: &Grant,
-        application: &Application,
+        application: &OpenIdApplication,
         now: Timestamp,
     ) -> Result<Decision, OAuthError> {
         let refuse = |description: &str| Err(InvalidGrant.because(description));
@@ -112,7 +112,7 @@ impl Presented {
             Self::Code { .. } => Ok(Decision::Issue(grant.scopes.clone())),
             Self::RefreshToken { .. } if grant.refresh_token.is_none() => refuse("the refresh token is revoked"),
             Self::RefreshToken { .. } if !grant.can_refresh(application, now) => refuse("the refresh token is expired"),
-            Self::RefreshToken { .. } if application.settings.requirement.max_age.is_some() => {
+            Self::RefreshToken { .. } if application.requirement.max_age.is_some() => {
                 refuse("the application requires a fresh factor")
             }
             Self::RefreshToken { scopes: Some(scopes) } if !scopes.is_subset(&grant.scopes) => {
@@ -120,7 +120,7 @@ impl Presented {
             }
             Self::RefreshToken { scopes } => {
                 let scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
-                Ok(decide_refresh(hash, scopes, grant, application.is_public(), now))
+                Ok(decide_refresh(hash, scopes, grant, application.connection.is_public(), now))
             }
         }
     }
@@ -152,19 +152,20 @@ impl Provider {
         self.record_if_refused(&application, client.network, self.exchange(&application, client).await).await
     }
 
-    async fn exchange(&self, application: &Application, client: ClientCredentials<'_>) -> Result<TokenResponse> {
+    async fn exchange(&self, application: &OpenIdApplication, client: ClientCredentials<'_>) -> Result<TokenResponse> {
         let (presented, kind, text) = Presented::parse(client.form)?;
         let invalid = || InvalidGrant.because("the code or token is invalid, expired or revoked");
         let token = Token::parse(kind, text, &self.backend.lookup).ok_or_else(invalid)?;
         // Loaded first, so that a failure uses nothing up.
         let keys = self.keys.load().await?;
+        let catalog = self.registry.current().await?;
         let mut tx = self.backend.begin();
         let now = tx.now;
         loop {
             let loaded = self.grants.load(token.user, token.grant).await?.ok_or_else(invalid)?;
             let LoadedGrant { user, user_revision, grant: stored, revision } = loaded;
-            let is_valid = stored.client_id == application.client_id
-                && stored.is_valid(&user, application, &self.backend.settings, now)
+            let is_valid = stored.client_id == application.id
+                && stored.is_valid(&user, &catalog, &self.backend.settings, now)?
                 && (stored.is_redeemed() || stored.has_session(&user));
             if !is_valid {
                 return Err(invalid().into());
@@ -205,14 +206,15 @@ impl Provider {
             if is_replay {
                 return Err(InvalidGrant.because("the code or token was used before; its grant is revoked").into());
             }
-            return self.token_response(&keys, application, &token, &grant, &user)?.ok_or_else(|| invalid().into());
+            let response = self.token_response(&keys, application, &token, &grant, &user, catalog.groups())?;
+            return response.ok_or_else(|| invalid().into());
         }
     }
 
     fn add_tokens(
         &self,
         grant: &mut Grant,
-        application: &Application,
+        application: &OpenIdApplication,
         presented: &Token,
         scopes: Scopes,
         now: Timestamp,
@@ -222,12 +224,12 @@ impl Provider {
         let access_token = hash(TokenKind::Access);
         grant.access_tokens.retain(|token| now < token.expires_at);
         grant.access_tokens.insert(0, AccessToken { hash: access_token, scopes, expires_at: now + TOKEN_LIFETIME });
-        grant.access_tokens.truncate(if application.is_public() {
+        grant.access_tokens.truncate(if application.connection.is_public() {
             MAX_PUBLIC_ACCESS_TOKENS
         } else {
             MAX_ACCESS_TOKENS
         });
-        if application.is_public() || presented.kind == TokenKind::Code {
+        if application.connection.is_public() || presented.kind == TokenKind::Code {
             grant.refresh_token = grant.scopes.contains(&Scope::OfflineAccess).then(|| hash(TokenKind::Refresh));
         }
         grant.last_exchange = Some(Exchange { presented: presented.hash(), salt, access_token, at: now });
@@ -238,10 +240,11 @@ impl Provider {
     fn token_response(
         &self,
         keys: &KeyRing,
-        application: &Application,
+        application: &OpenIdApplication,
         presented: &Token,
         grant: &Grant,
         user: &User,
+        groups: &Groups,
     ) -> Result<Option<TokenResponse>> {
         let lookup = &self.backend.lookup;
         let now = self.backend.now();
@@ -256,7 +259,7 @@ impl Provider {
         // OpenID Connect Core §2 and §3.1.3.6.
         let mut id_token = json!({
             "iss": self.issuer(),
-            "aud": application.client_id,
+            "aud": application.id,
             "iat": now.unix_secs(),
             "exp": stored.expires_at.unix_secs(),
             "auth_time": authentication.at.unix_secs(),
@@ -266,7 +269,7 @@ impl Provider {
             "at_hash": BASE64URL_NOPAD.encode(&Hash::of(access_token.expose()).as_bytes()[..16]),
         });
         let nonce = grant.nonce.clone().map(|nonce| ("nonce".to_owned(), Value::from(nonce)));
-        for (name, value) in claims::about(presented.user, user, &stored.scopes)?.into_iter().chain(nonce) {
+        for (name, value) in claims::about(presented.user, user, groups, &stored.scopes)?.into_iter().chain(nonce) {
             id_token[name] = value;
         }
         Ok(Some(TokenResponse {
@@ -276,7 +279,7 @@ impl Provider {
             refresh_token: grant
                 .refresh_token
                 .map(|hash| if hash == presented.hash() { presented } else { &successor }.to_text(lookup)),
-            id_token: keys.sign(JwtType::IdToken, application.settings.algorithm, &id_token, now)?,
+            id_token: keys.sign(JwtType::IdToken, application.connection.algorithm, &id_token, now)?,
             scope: stored.scopes.iter().map(|scope| scope.name()).collect::<Vec<_>>().join(" "),
         }))
     }
@@ -293,9 +296,12 @@ impl Provider {
         let hash = token.hash();
         let stored =
             grant.access_tokens.iter().find(|it| it.hash == hash && now < it.expires_at).ok_or_else(invalid)?;
-        let application = self.registry.find(&grant.client_id).await?;
-        application.filter(|it| grant.is_valid(&user, it, &self.backend.settings, now)).ok_or_else(invalid)?;
-        Ok(claims::about(token.user, &user, &stored.scopes)?)
+        let catalog = self.registry.current().await?;
+        if !grant.is_valid(&user, &catalog, &self.backend.settings, now)? {
+            return Err(invalid().into());
+        }
+        self.monitor.note_request(&grant.client_id);
+        Ok(claims::about(token.user, &user, catalog.groups(), &stored.scopes)?)
     }
 
     /// Revokes an access token, or a refresh token with all tokens of its grant. A token that is invalid or belongs to
@@ -309,7 +315,7 @@ impl Provider {
         let parse = |kind| Token::parse(kind, text, &self.backend.lookup);
         let Some(token) = parse(TokenKind::Refresh).or_else(|| parse(TokenKind::Access)) else { return Ok(()) };
         let revoked = self.grants.update(token.user, token.grant, |grant| {
-            if grant.client_id == application.client_id {
+            if grant.client_id == application.id {
                 match token.kind {
                     TokenKind::Refresh => grant.revoke_tokens(),
                     _ => grant.access_tokens.retain(|stored| stored.hash != token.hash()),
@@ -320,7 +326,7 @@ impl Provider {
     }
 
     /// Accepts the client id and secret in the header, in the form, or in both if they agree (RFC 6749 §2.3.1).
-    async fn authenticate_client(&self, client: ClientCredentials<'_>) -> Result<Arc<Application>> {
+    async fn authenticate_client(&self, client: ClientCredentials<'_>) -> Result<Arc<OpenIdApplication>> {
         let form_id = client.form.optional("client_id")?;
         let form_secret = client.form.optional("client_secret")?;
         let basic_id = client.basic.map(|(id, _)| form_decode(id));
@@ -330,16 +336,20 @@ impl Provider {
             }
             (basic, form) => basic.or(form).unwrap_or_default(),
         };
-        let application = self.registry.find(id).await?;
+        let application = self.registry.find_client(id).await?;
         let application = application.ok_or_else(|| InvalidClient.because("client_id is missing or not registered"))?;
+        self.monitor.note_request(&application.id);
         // Not every client encodes its secret in the header.
         let basic_secret = client.basic.map(|(_, secret)| secret).filter(|secret| !secret.is_empty());
-        let is_basic_right =
-            |secret| application.has_secret(secret) || application.has_secret(form_decode(secret).expose());
-        let result = match [basic_secret.map(is_basic_right), form_secret.map(|secret| application.has_secret(secret))]
-        {
-            [None, None] if application.is_public() => Ok(()),
-            _ if application.is_public() => Err("a public client has no secret"),
+        let is_basic_right = |secret| {
+            application.connection.has_secret(secret) || application.connection.has_secret(form_decode(secret).expose())
+        };
+        let result = match [
+            basic_secret.map(is_basic_right),
+            form_secret.map(|secret| application.connection.has_secret(secret)),
+        ] {
+            [None, None] if application.connection.is_public() => Ok(()),
+            _ if application.connection.is_public() => Err("a public client has no secret"),
             [None, None] => Err("the client secret is missing"),
             checks if checks.contains(&Some(false)) => Err("the client secret is wrong"),
             _ => Ok(()),

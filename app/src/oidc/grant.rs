@@ -3,15 +3,15 @@
 use std::time::Duration;
 
 use postern_core::assurance;
+use postern_core::engine::InternalError;
 use postern_core::model::{BrowserName, DeviceHandle, FactorId, GrantId, SessionHandle, Timestamp, User};
 use postern_core::rules::gate::Requirement;
 use serde::{Deserialize, Serialize};
 
-use super::application::Application;
-use super::claims::{Authentication, Scopes};
+use super::claims::Authentication;
 use super::token::Hash;
+use crate::applications::{Catalog, OpenIdApplication, Principal, Scopes};
 use crate::backend::Settings;
-use crate::gate::check_account;
 use crate::ui::PendingId;
 
 pub(super) const CODE_LIFETIME: Duration = Duration::from_mins(1);
@@ -90,9 +90,9 @@ impl Grant {
     }
 
     /// Returns how long the grant is kept after an exchange.
-    pub fn retention(&self, application: &Application) -> Duration {
-        let for_refresh = self.refresh_token.map(|_| application.refresh_lifetime());
-        let for_logout = application.settings.backchannel_logout_uri.as_ref().map(|_| LOGOUT_PERIOD);
+    pub fn retention(&self, application: &OpenIdApplication) -> Duration {
+        let for_refresh = self.refresh_token.map(|_| application.connection.refresh_lifetime);
+        let for_logout = application.connection.backchannel_logout_uri.as_ref().map(|_| LOGOUT_PERIOD);
         [for_refresh, for_logout].into_iter().flatten().fold(TOKEN_LIFETIME, Duration::max)
     }
 
@@ -125,8 +125,8 @@ impl Grant {
     }
 
     /// Returns whether the grant has a refresh token that has not expired.
-    pub fn can_refresh(&self, application: &Application, now: Timestamp) -> bool {
-        self.refresh_token.is_some() && now < self.last_used_at() + application.refresh_lifetime()
+    pub fn can_refresh(&self, application: &OpenIdApplication, now: Timestamp) -> bool {
+        self.refresh_token.is_some() && now < self.last_used_at() + application.connection.refresh_lifetime
     }
 
     /// Makes the grant depend on further factors that its session has proved. Returns whether any is new.
@@ -157,13 +157,20 @@ impl Grant {
             && self.authentication.factors.iter().all(|factor| user.factor(*factor).is_some())
     }
 
-    /// Returns whether the grant still gives access: the account upholds it, and the application admits that.
-    pub fn is_valid(&self, user: &User, application: &Application, settings: &Settings, now: Timestamp) -> bool {
-        let requirement = &application.settings.requirement;
-        let level = requirement.level.max(if settings.require_second_factor { 2 } else { 1 });
-        let requirement = Requirement { level, max_age: None, ..requirement.clone() };
-        now < self.expires_at
+    /// Returns whether the grant still gives access: the account upholds it, and its application admits that.
+    pub fn is_valid(
+        &self,
+        user: &User,
+        catalog: &Catalog,
+        settings: &Settings,
+        now: Timestamp,
+    ) -> Result<bool, InternalError> {
+        let Some(application) = catalog.client(&self.client_id)? else { return Ok(false) };
+        let Some(principal) = Principal::of(user, catalog.groups(), settings)? else { return Ok(false) };
+        let level = application.requirement.level.max(principal.minimum_level);
+        let requirement = Requirement { level, max_age: None, ..application.requirement.clone() };
+        Ok(now < self.expires_at
             && self.is_upheld(user)
-            && check_account(&requirement, user, self.authentication.level, &[], now).is_ok()
+            && principal.check(&requirement, self.authentication.level, &[], now).is_ok())
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Revocation does not depend on that deletion: every use of a grant checks it against the account.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use postern_core::engine::{InternalError, Transaction};
@@ -10,11 +10,10 @@ use postern_core::metrics;
 use postern_core::model::{FactorId, GrantId, SessionHandle, User, UserId};
 use postern_core::port::{Expect, Key, MAX_COMMIT_SIZE, Revision};
 
-use super::application::Application;
 use super::grant::Grant;
 use super::logout::LogoutQueue;
-use super::registry::Registry;
 use super::tables::{self, LogoutJob};
+use crate::applications::{Catalog, OpenIdApplication, Registry};
 use crate::backend::Backend;
 use crate::users::{self, RecordCache, UserRepository, Users};
 
@@ -25,9 +24,6 @@ const MAX_PER_DEVICE: usize = 100;
 const MAX_PER_APPLICATION: usize = 20;
 /// The number of client ids in an index above which those of removed applications are dropped.
 const MAX_CLIENT_IDS: usize = 1_000;
-
-/// Applications by client id.
-pub(super) type Applications = BTreeMap<String, Arc<Application>>;
 
 /// A grant and its account, as they were read together.
 pub(super) struct LoadedGrant {
@@ -41,7 +37,7 @@ pub(super) struct Grants {
     backend: Arc<Backend>,
     users: Users,
     repository: UserRepository,
-    registry: Arc<Registry>,
+    registry: Registry,
     logouts: LogoutQueue,
     cache: RecordCache<Arc<Grant>>,
 }
@@ -51,7 +47,7 @@ impl Grants {
         backend: Arc<Backend>,
         users: Users,
         repository: UserRepository,
-        registry: Arc<Registry>,
+        registry: Registry,
         logouts: LogoutQueue,
     ) -> Self {
         Self { backend, users, repository, registry, logouts, cache: RecordCache::default() }
@@ -136,8 +132,8 @@ impl Grants {
             }
         }
         if index.client_ids.len() >= MAX_CLIENT_IDS && !index.client_ids.contains(&new.client_id) {
-            let known = self.registry.list().await?;
-            index.client_ids.retain(|id| known.iter().any(|application| application.client_id == *id));
+            let catalog = self.registry.current().await?;
+            index.client_ids.retain(|id| known_client(&catalog, id).is_some());
         }
         index.insert(new.device(), &new.client_id, new.id);
         tx.put(&key, &index, None)
@@ -155,15 +151,15 @@ impl Grants {
     ) -> Result<Vec<GrantId>, InternalError> {
         let now = tx.now;
         let (mut grants, _) = self.load_each(account, ids).await?;
-        let applications = self.applications_of(&grants).await?;
+        let catalog = self.registry.current().await?;
         grants.sort_by_cached_key(|grant| {
-            let can_refresh = applications.get(&grant.client_id).is_some_and(|it| grant.can_refresh(it, now));
+            let can_refresh = known_client(&catalog, &grant.client_id).is_some_and(|it| grant.can_refresh(&it, now));
             (can_refresh || grant.access_tokens.iter().any(|token| now < token.expires_at), grant.last_used_at())
         });
         let (evicted, kept) = grants.split_at(grants.len().saturating_sub(room));
         // Without its last grant, an application's session could not be ended later.
         let heirs: Vec<_> = kept.iter().chain([new]).collect();
-        self.delete(tx, account, evicted, &heirs, &applications)?;
+        self.delete(tx, account, evicted, &heirs, &catalog)?;
         Ok(kept.iter().map(|grant| grant.id).collect())
     }
 
@@ -185,7 +181,8 @@ impl Grants {
                 Some((user, revision)) => (user, Expect::Revision(revision)),
                 None => (User::default(), Expect::Absent),
             };
-            let applications = self.applications_of(&grants).await?;
+            // A grant may have been made under a change that this instance has not seen yet.
+            let catalog = self.registry.refresh().await?;
             let mut has_changes = false;
             let mut valid = Vec::new();
             let mut ended = Vec::new();
@@ -193,16 +190,17 @@ impl Grants {
                 let session = grant.session;
                 let is_extended = grant.add_factors(new_proofs.iter().filter(|it| it.0 == session).map(|it| it.1));
                 // An application that this process does not know may be in the configuration file of another.
-                let is_valid = applications.get(&grant.client_id).map_or(grant.is_upheld(&user), |application| {
-                    grant.is_valid(&user, application, &self.backend.settings, now)
-                });
+                let is_valid = match known_client(&catalog, &grant.client_id) {
+                    Some(_) => grant.is_valid(&user, &catalog, &self.backend.settings, now)?,
+                    None => grant.is_upheld(&user),
+                };
                 if is_valid && is_extended {
                     Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
                     has_changes = true;
                 }
                 if is_valid { &mut valid } else { &mut ended }.push(grant);
             }
-            self.delete(&mut tx, account, &ended, &[], &applications)?;
+            self.delete(&mut tx, account, &ended, &[], &catalog)?;
             let mut index = stored.clone();
             index.retain(|id| valid.iter().any(|grant| grant.id == *id));
             if index != stored {
@@ -236,11 +234,9 @@ impl Grants {
     /// deleted, then deletes its index.
     pub async fn log_out_everywhere(&self, account: UserId) -> Result<(), InternalError> {
         let client_ids = self.repository.grant_index(account).await?.client_ids;
-        let mut jobs = Vec::new();
-        for client_id in client_ids {
-            let application = InternalError::skip_unreadable(self.registry.find(&client_id).await)?;
-            jobs.extend(takes_logouts(application.as_ref()).then_some(LogoutJob { client_id, account, sid: None }));
-        }
+        let catalog = self.registry.refresh().await?;
+        let client_ids = client_ids.into_iter().filter(|client_id| takes_logouts(&catalog, client_id));
+        let jobs: Vec<_> = client_ids.map(|client_id| LogoutJob { client_id, account, sid: None }).collect();
         for chunk in jobs.chunks(MAX_COMMIT_SIZE) {
             let mut tx = self.backend.begin();
             chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
@@ -254,18 +250,6 @@ impl Grants {
         Ok(())
     }
 
-    /// Returns the applications of the grants, without those that are unknown or corrupt.
-    pub async fn applications_of(&self, grants: &[Grant]) -> Result<Applications, InternalError> {
-        let client_ids: BTreeSet<String> = grants.iter().map(|grant| grant.client_id.clone()).collect();
-        let mut applications = Applications::new();
-        for client_id in client_ids {
-            if let Some(application) = InternalError::skip_unreadable(self.registry.find(&client_id).await)? {
-                applications.insert(client_id, application);
-            }
-        }
-        Ok(applications)
-    }
-
     /// Deletes the `ended` grants, and queues a logout for each `sid` of an application that none of `heirs` has.
     fn delete(
         &self,
@@ -273,7 +257,7 @@ impl Grants {
         account: UserId,
         ended: &[Grant],
         heirs: &[&Grant],
-        applications: &Applications,
+        catalog: &Catalog,
     ) -> Result<(), InternalError> {
         let mut sign_ins = BTreeSet::new();
         for grant in ended {
@@ -284,7 +268,7 @@ impl Grants {
             sign_ins.remove(&(grant.client_id.clone(), grant.sid()));
         }
         for (client_id, sid) in sign_ins {
-            if takes_logouts(applications.get(&client_id)) {
+            if takes_logouts(catalog, &client_id) {
                 self.logouts.enqueue(tx, &LogoutJob { client_id, account, sid: Some(sid) })?;
             }
         }
@@ -292,7 +276,12 @@ impl Grants {
     }
 }
 
+/// Returns `None` for an application that is unknown or corrupt.
+pub(super) fn known_client(catalog: &Catalog, client_id: &str) -> Option<Arc<OpenIdApplication>> {
+    catalog.client(client_id).ok().flatten()
+}
+
 /// An application that this process does not know may be in the configuration file of another.
-fn takes_logouts(application: Option<&Arc<Application>>) -> bool {
-    application.is_none_or(|application| application.settings.backchannel_logout_uri.is_some())
+fn takes_logouts(catalog: &Catalog, client_id: &str) -> bool {
+    known_client(catalog, client_id).is_none_or(|application| application.connection.backchannel_logout_uri.is_some())
 }

@@ -18,8 +18,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use super::algorithm::Algorithm;
 use super::tables::{self, StoredKeys};
+use crate::applications::Algorithm;
 use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
 

@@ -10,11 +10,10 @@ use postern_core::port::{JobId, Lane, NewJob};
 use serde_json::json;
 use tokio::sync::Notify;
 
-use super::application::Application;
 use super::error::ErrorCode;
 use super::keys::{JwtType, SigningKeys};
-use super::registry::Registry;
 use super::tables::{self, LogoutJob};
+use crate::applications::{Monitor, OpenIdApplication, Registry};
 use crate::backend::Backend;
 
 const EVENT: &str = "http://schemas.openid.net/event/backchannel-logout";
@@ -34,14 +33,14 @@ pub struct Logout {
     /// The application's back-channel logout URI.
     pub uri: String,
     subject: LogoutJob,
-    application: Arc<Application>,
+    application: Arc<OpenIdApplication>,
     job: JobId,
     attempt: u32,
 }
 
 impl Logout {
     pub fn client_id(&self) -> &str {
-        &self.application.client_id
+        &self.application.id
     }
 
     fn backoff(&self) -> Duration {
@@ -61,14 +60,15 @@ pub struct DeliveryFailure {
 #[derive(Clone)]
 pub struct LogoutQueue {
     backend: Arc<Backend>,
-    registry: Arc<Registry>,
+    registry: Registry,
+    monitor: Monitor,
     keys: Arc<SigningKeys>,
     queued: Arc<Notify>,
 }
 
 impl LogoutQueue {
-    pub(super) fn new(backend: Arc<Backend>, registry: Arc<Registry>, keys: Arc<SigningKeys>) -> Self {
-        Self { backend, registry, keys, queued: Arc::default() }
+    pub(super) fn new(backend: Arc<Backend>, registry: Registry, monitor: Monitor, keys: Arc<SigningKeys>) -> Self {
+        Self { backend, registry, monitor, keys, queued: Arc::default() }
     }
 
     /// Adds a logout to a transaction.
@@ -97,8 +97,8 @@ impl LogoutQueue {
             let job = self.backend.records.open(&tables::logout_job(), &leased.value);
             let job = InternalError::skip_unreadable(job.map(Some))?;
             if let Some(job) = job
-                && let Some(application) = self.registry.find(&job.client_id).await?
-                && let Some(uri) = application.settings.backchannel_logout_uri.clone()
+                && let Some(application) = self.registry.find_client(&job.client_id).await?
+                && let Some(uri) = application.connection.backchannel_logout_uri.clone()
             {
                 return Ok(Some(Logout {
                     uri,
@@ -132,7 +132,7 @@ impl LogoutQueue {
         if let Some(sid) = sid {
             claims["sid"] = json!(sid);
         }
-        self.keys.load().await?.sign(JwtType::LogoutToken, logout.application.settings.algorithm, &claims, now)
+        self.keys.load().await?.sign(JwtType::LogoutToken, logout.application.connection.algorithm, &claims, now)
     }
 
     /// Returns a logout to the queue without an attempt.
@@ -153,15 +153,13 @@ impl LogoutQueue {
         logout: Logout,
         delivery: Result<(), DeliveryFailure>,
     ) -> Result<(), InternalError> {
-        if let Err(failure) = &delivery
-            && (logout.attempt == 1 || failure.is_permanent)
-        {
+        if let Err(failure) = &delivery {
             let error = if failure.is_permanent {
                 ErrorCode::ServerError.because("the application refused a back-channel logout")
             } else {
                 ErrorCode::TemporarilyUnavailable.because("a back-channel logout failed and will be retried")
             };
-            self.registry.record_refusal(&logout.application, &error.with_value(&failure.reason), Network::LOCAL).await;
+            error.with_value(&failure.reason).record(&self.monitor, &logout.application.id, Network::LOCAL).await;
         }
         if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
             return Ok(self.backend.store.finish(logout.job).await?);

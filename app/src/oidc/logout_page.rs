@@ -5,13 +5,13 @@ use std::sync::Arc;
 use postern_core::engine::InternalError;
 use postern_core::model::Network;
 
-use super::application::Application;
 use super::error::ErrorCode::InvalidRequest;
 use super::grant::Grant;
 use super::page::{query_parameters, redirect_post, return_notice};
 use super::path::LOGOUT;
 use super::provider::{IdTokenHint, Provider};
 use super::request::{Parameters, with_query};
+use crate::applications::OpenIdApplication;
 use crate::sign_in::SignOutPage;
 use crate::ui::prelude::*;
 use crate::users::SessionState;
@@ -28,7 +28,7 @@ pub fn routes() -> Routes {
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
 struct LogoutRequest {
-    application: Arc<Application>,
+    application: Arc<OpenIdApplication>,
     hint: Option<IdTokenHint>,
     /// The registered `post_logout_redirect_uri`, with `state`.
     location: Option<String>,
@@ -85,9 +85,7 @@ async fn sign_out(
         provider.end_hinted_sign_in(application, hint, request.context.network).await?;
     }
     let reply = match logout {
-        Some(LogoutRequest { application, location: Some(location), .. }) => {
-            leave(&application.settings.name, location)
-        }
+        Some(LogoutRequest { application, location: Some(location), .. }) => leave(&application.name, location),
         _ => Reply::done(Outcome::SignedOut, Page::SignIn),
     };
     Ok(if was_signed_in || had_accounts { reply.signed_out() } else { reply })
@@ -108,22 +106,24 @@ impl Provider {
             None => None,
         };
         let audience = hint.as_ref().map(|hint| hint.aud.as_str());
-        let Some(application) = self.registry.find(client_id.or(audience).unwrap_or_default()).await? else {
+        let Some(application) = self.registry.find_client(client_id.or(audience).unwrap_or_default()).await? else {
             return Ok(None);
         };
         let error = match uri {
-            _ if token.is_some() && audience != Some(&application.client_id) => {
+            _ if token.is_some() && audience != Some(&application.id) => {
                 InvalidRequest.because("id_token_hint is invalid")
             }
-            Some(uri) if !application.allows(&application.settings.post_logout_redirect_uris, uri) => InvalidRequest
-                .because("post_logout_redirect_uri is not registered for this application")
-                .with_value(uri),
+            Some(uri) if !application.connection.allows(&application.connection.post_logout_redirect_uris, uri) => {
+                InvalidRequest
+                    .because("post_logout_redirect_uri is not registered for this application")
+                    .with_value(uri)
+            }
             _ => {
                 let location = uri.map(|uri| with_query(uri, state.map(|state| ("state", state))));
                 return Ok(Some(LogoutRequest { application, hint, location }));
             }
         };
-        self.registry.record_refusal(&application, &error, network).await;
+        error.record(&self.monitor, &application.id, network).await;
         Ok(None)
     }
 
@@ -153,7 +153,7 @@ impl Provider {
     /// the application in another browser.
     async fn end_hinted_sign_in(
         &self,
-        application: &Application,
+        application: &OpenIdApplication,
         hint: &IdTokenHint,
         network: Network,
     ) -> Result<(), InternalError> {

@@ -2,19 +2,16 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `application`, `registry` | the applications, and their last refusals |
 //! | `request`, `authorization` | validating an authorization request, and deciding it by the gate's rules |
 //! | `grant`, `grants`, `token` | what an application was granted, how that ends, and its opaque tokens |
 //! | `devices` | an account's sessions and grants, grouped by browser or program |
-//! | `exchange`, `claims`, `keys`, `algorithm` | the token, userinfo and revocation use cases; ID tokens and their signatures |
+//! | `exchange`, `claims`, `keys` | the token, userinfo and revocation use cases; ID tokens and their signatures |
 //! | `logout`, `logout_page` | back-channel and RP-initiated logout |
 //! | `page`, `api` | the endpoints for browsers and for programs |
-//! | `sample`, `sample_client` | the demo's sample application |
+//! | `sample` | the demo's sample application |
 //! | `tables` | what is stored |
 
-mod algorithm;
 mod api;
-mod application;
 mod authorization;
 mod claims;
 mod devices;
@@ -28,25 +25,19 @@ mod logout_page;
 mod page;
 pub mod path;
 mod provider;
-mod registry;
 mod request;
 mod sample;
-mod sample_client;
-pub(crate) mod tables;
+mod tables;
 mod token;
 
-pub use algorithm::Algorithm;
-pub use application::{Application, ApplicationFields, ApplicationSettings, InvalidField, Source};
 pub use authorization::Authorization;
-pub use claims::{Claims, Scope};
+pub use claims::Claims;
 pub use devices::{Device, DeviceView};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
 pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use provider::Provider;
-pub(crate) use registry::MAX_APPLICATIONS;
 pub use request::{AuthorizationRequest, Callback, Parameters};
-pub use tables::RefusedRequest;
 
 use crate::ui::Routes;
 

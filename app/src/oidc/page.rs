@@ -11,7 +11,6 @@ use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::Shortfall;
 use url::form_urlencoded;
 
-use super::application::Application;
 use super::authorization::Authorization;
 use super::error::ErrorCode::{
     AccessDenied, ConsentRequired, InteractionRequired, LoginRequired, TemporarilyUnavailable,
@@ -21,6 +20,7 @@ use super::path::AUTHORIZE;
 use super::provider::Provider;
 use super::request::{AuthorizationRequest, Callback, Parameters, with_query};
 use crate::api::media_type;
+use crate::applications::OpenIdApplication;
 use crate::gate::{self, GateRefusal, PassState, RefusalPage, RefusedUser};
 use crate::i18n::support_contact;
 use crate::session::address_cookie;
@@ -117,7 +117,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
     }
     // The application then sends a new request. A native application has no page to go to, and gets its response.
     if let Some(url) = application.start_url().filter(|_| now >= requested_at + REQUEST_LIFETIME) {
-        return Ok(return_notice(&application.settings.name, url).reply(&request.app));
+        return Ok(return_notice(&application.name, url).reply(&request.app));
     }
     let flow =
         Flow { request: &request, provider: &provider, application: &application, callback, requested_at, pending_id };
@@ -140,7 +140,7 @@ async fn handle(parameters: &Parameters, resumed: Option<PendingAuthorization>, 
 struct Flow<'a> {
     request: &'a RequestContext,
     provider: &'a Provider,
-    application: &'a Application,
+    application: &'a OpenIdApplication,
     callback: Callback,
     requested_at: Timestamp,
     /// Set if one of the portal's pages led here.
@@ -178,14 +178,7 @@ impl Flow<'_> {
             GateRefusal::SignIn(_) => LoginRequired.because("nobody is signed in"),
             GateRefusal::Session(Shortfall::Fresh(_)) => LoginRequired.because("the last authentication is too old"),
             _ if refusal.is_resolvable() => InteractionRequired.because("the session needs another factor"),
-            _ => {
-                let name = self.request.state().await?.account().map(|account| account.user_name.to_string());
-                let error = AccessDenied
-                    .because("the account may not use this application")
-                    .with_value(name.unwrap_or_default());
-                self.provider.registry.record_refusal(self.application, &error, context.network).await;
-                error
-            }
+            _ => AccessDenied.because("the account may not use this application"),
         };
         if authorization.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
     }
@@ -194,7 +187,7 @@ impl Flow<'_> {
     fn set_return_address(&self, parameters: &Parameters, is_account_selected: bool) -> UiResult<ReturnAddress> {
         let pending = PendingAuthorization {
             id: self.pending_id.unwrap_or_else(|| self.provider.backend.entropy.id()),
-            application: self.application.settings.name.clone(),
+            application: self.application.name.clone(),
             query: parameters.authorization_query(),
             requested_at: self.requested_at,
             is_account_selected,
@@ -211,7 +204,7 @@ impl Flow<'_> {
         }
         self.set_return_address(parameters, !authorization.selects_account)?;
         let state = self.request.state().await?;
-        let name = self.application.settings.name.clone();
+        let name = self.application.name.clone();
         let title = t!("oidc-confirm", name = &name);
         let account = state.session.user.to_string();
         let address = state.account_address()?.to_string();
@@ -231,15 +224,14 @@ impl Flow<'_> {
     /// Leads to the sign-in, a step-up or an enrolment, or says that the account has no access.
     async fn interact(&self, parameters: &Parameters, refusal: GateRefusal) -> UiResult {
         let site = &self.request.app;
-        let settings = &self.application.settings;
         // Either the account has been selected, or the sign-in will select it.
         let address = self.set_return_address(parameters, true)?;
         if let GateRefusal::SignIn(_) = refusal {
             return Ok(Reply::redirect(Page::SignIn));
         }
         let state = self.request.state().await?;
-        let refused = RefusedUser::new(&state, Some(&settings.requirement));
-        let page = RefusalPage { site, host: &settings.name, user: refused.as_ref(), address: &address };
+        let refused = RefusedUser::new(&state, Some(&self.application.requirement));
+        let page = RefusalPage { site, host: &self.application.name, user: refused.as_ref(), address: &address };
         page.resolve(self.request, &state, refusal).await
     }
 
@@ -253,7 +245,7 @@ impl Flow<'_> {
         fields.extend(state.as_deref().map(|state| ("state", state)));
         fields.push(("iss", self.provider.issuer()));
         let site = &self.request.app;
-        let name = &self.application.settings.name;
+        let name = &self.application.name;
         if *is_form_post {
             let fields = fields.into_iter().map(|(name, value)| (name, value.to_owned())).collect();
             return Notice { follow: Follow::ByPost(fields), ..return_notice(name, redirect_uri.clone()) }.reply(site);
@@ -298,8 +290,8 @@ pub(super) fn return_notice(name: &str, href: String) -> Notice {
 
 /// Renders the page that Back leads to after a sign-in. The application would refuse a second response with the same
 /// `state`. The page does not go on by itself, so that Back can lead further.
-fn completed_page(site: &Site, application: &Application) -> Reply {
-    let name = &application.settings.name;
+fn completed_page(site: &Site, application: &OpenIdApplication) -> Reply {
+    let name = &application.name;
     let (link, href) = match application.start_url() {
         Some(url) => (t!("gate-open", host = name), url),
         None => (t!("gate-account"), format!("{}{}", site.origin, Page::Account)),

@@ -7,18 +7,15 @@ use postern_core::model::{FactorId, Network, SessionHandle, Timestamp, User, Use
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::algorithm::Algorithm;
-use super::application::Application;
-use super::claims::{self, Claims, Scope, acr};
+use super::claims::{self, Claims, acr};
 use super::error::{Result, UseCaseError};
 use super::grants::Grants;
 use super::keys::SigningKeys;
 use super::logout::LogoutQueue;
 use super::path;
-use super::registry::Registry;
+use crate::applications::{Algorithm, Groups, Monitor, OpenIdApplication, Registry, Scope};
 use crate::audit::{AuditEvent, AuditLog};
 use crate::backend::Backend;
-use crate::gate::{AccessVerdict, ApplicationVerdict, explain_requirement};
 use crate::users::{UserRepository, Users};
 
 /// The OpenID provider.
@@ -28,7 +25,8 @@ pub struct Provider {
     pub(super) users: Users,
     pub(super) repository: UserRepository,
     pub(super) audit: AuditLog,
-    pub(crate) registry: Arc<Registry>,
+    pub(super) registry: Registry,
+    pub(super) monitor: Monitor,
     pub(super) keys: Arc<SigningKeys>,
     pub(super) grants: Arc<Grants>,
     pub logouts: LogoutQueue,
@@ -43,10 +41,16 @@ pub(super) struct IdTokenHint {
 }
 
 impl Provider {
-    pub(crate) fn new(backend: Arc<Backend>, users: Users, repository: UserRepository, audit: AuditLog) -> Self {
-        let registry = Arc::new(Registry::new(backend.clone()));
+    pub(crate) fn new(
+        backend: Arc<Backend>,
+        users: Users,
+        repository: UserRepository,
+        audit: AuditLog,
+        registry: Registry,
+        monitor: Monitor,
+    ) -> Self {
         let keys = Arc::new(SigningKeys::new(backend.clone()));
-        let logouts = LogoutQueue::new(backend.clone(), registry.clone(), keys.clone());
+        let logouts = LogoutQueue::new(backend.clone(), registry.clone(), monitor.clone(), keys.clone());
         let grants = Arc::new(Grants::new(
             backend.clone(),
             users.clone(),
@@ -54,12 +58,7 @@ impl Provider {
             registry.clone(),
             logouts.clone(),
         ));
-        Self { backend, users, repository, audit, registry, keys, grants, logouts }
-    }
-
-    /// Replaces the applications of the configuration file, in this provider and its clones.
-    pub fn replace_configured(&self, applications: Vec<Application>) {
-        self.registry.replace_configured(applications);
+        Self { backend, users, repository, audit, registry, monitor, keys, grants, logouts }
     }
 
     /// Returns the issuer identifier, which is the public origin.
@@ -68,7 +67,7 @@ impl Provider {
     }
 
     pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
-        self.registry.has_applications().await
+        Ok(self.registry.current().await?.has_clients() || self.registry.refresh().await?.has_clients())
     }
 
     /// Ends all grants that are no longer valid, and queues their back-channel logouts. Scans the store.
@@ -141,34 +140,19 @@ impl Provider {
     /// Passes on a result. A refusal is recorded for the application's page.
     pub(super) async fn record_if_refused<T>(
         &self,
-        application: &Application,
+        application: &OpenIdApplication,
         network: Network,
         result: Result<T>,
     ) -> Result<T> {
         if let Err(UseCaseError::Refused(error)) = &result {
-            self.registry.record_refusal(application, error, network).await;
+            error.record(&self.monitor, &application.id, network).await;
         }
         result
     }
 
-    /// Returns the applications that have a start page, and whether the account can open them.
-    pub(crate) async fn applications(&self, user: &User) -> Result<Vec<ApplicationVerdict>, InternalError> {
-        let verdict = |application: &Arc<Application>| {
-            let name = application.settings.name.clone();
-            let url = application.start_url()?;
-            Some(ApplicationVerdict { name, url, access: self.explain(application, user) })
-        };
-        Ok(self.registry.list().await?.iter().filter_map(verdict).collect())
-    }
-
-    /// Returns whether the account can open the application, if it signs in with its strongest factor.
-    pub(crate) fn explain(&self, application: &Application, user: &User) -> AccessVerdict {
-        explain_requirement(&self.users, user, &application.settings.requirement, self.backend.now())
-    }
-
     /// Returns the claims about an account that an application gets with all scopes.
-    pub(crate) fn preview_claims(id: UserId, user: &User) -> Result<Claims, InternalError> {
-        claims::about(id, user, &Scope::ALL.into())
+    pub(crate) fn preview_claims(id: UserId, user: &User, groups: &Groups) -> Result<Claims, InternalError> {
+        claims::about(id, user, groups, &Scope::ALL.into())
     }
 
     /// Publishes new signing keys and returns when they begin to sign: after a day, or with `drop_old` at once.

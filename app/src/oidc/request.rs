@@ -6,11 +6,11 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use postern_core::model::{Secret, UserId};
 use url::{Host, Url, form_urlencoded};
 
-use super::application::Application;
-use super::claims::{Scope, Scopes, acr};
+use super::claims::acr;
 use super::error::ErrorCode::{InvalidRequest, RequestNotSupported, RequestUriNotSupported, UnsupportedResponseType};
 use super::error::OAuthError;
 use super::token::Hash;
+use crate::applications::{OpenIdApplication, Scope, Scopes};
 use crate::ui::PendingId;
 
 /// The parameters of an authorization request that have an effect.
@@ -109,9 +109,9 @@ impl Callback {
     /// # Errors
     /// Fails if the redirect URI is missing or not registered, or the request is too long. These errors must
     /// be shown, not sent there.
-    pub fn parse(parameters: &Parameters, application: &Application) -> Result<Self, OAuthError> {
+    pub fn parse(parameters: &Parameters, application: &OpenIdApplication) -> Result<Self, OAuthError> {
         let uri = parameters.required("redirect_uri")?;
-        if !application.allows(&application.settings.redirect_uris, uri) {
+        if !application.connection.allows(&application.connection.redirect_uris, uri) {
             return Err(InvalidRequest.because("redirect_uri is not registered for this application").with_value(uri));
         }
         if parameters.authorization_query().len() > MAX_REQUEST_BYTES {
@@ -175,7 +175,7 @@ impl AuthorizationRequest {
     /// Parses everything but `id_token_hint`, which needs the signing keys.
     pub(super) fn parse(
         parameters: &Parameters,
-        application: &Application,
+        application: &OpenIdApplication,
         callback: &Callback,
         issuer: &str,
     ) -> Result<Self, OAuthError> {
@@ -202,11 +202,12 @@ impl AuthorizationRequest {
         }
         let max_age = parameters.optional("max_age")?.map(|secs| secs.parse().map(Duration::from_secs)).transpose();
         let max_age = max_age.map_err(|_| invalid("max_age must be a number of seconds"))?;
+        let requested_scopes = parameters.scopes().unwrap_or_else(|| Scope::parse_list(""));
         let acr_values = parameters.optional("acr_values")?.unwrap_or_default().split(' ');
-        let is_native = application.is_public() && leads_to_program(&callback.redirect_uri, issuer);
+        let is_native = application.connection.is_public() && leads_to_program(&callback.redirect_uri, issuer);
         Ok(Self {
             redirect_uri: Hash::of(&callback.redirect_uri),
-            scopes: parameters.scopes().unwrap_or_else(|| Scope::parse_list("")),
+            scopes: &requested_scopes | &application.connection.scopes,
             nonce: nonce.map(str::to_owned),
             challenge: parse_challenge(parameters, application)?,
             levels: acr_values.filter_map(|value| (1..=3).find(|level| acr(*level) == value)).collect(),
@@ -233,9 +234,9 @@ fn leads_to_program(uri: &str, issuer: &str) -> bool {
     }
 }
 
-fn parse_challenge(parameters: &Parameters, application: &Application) -> Result<Option<Hash>, OAuthError> {
+fn parse_challenge(parameters: &Parameters, application: &OpenIdApplication) -> Result<Option<Hash>, OAuthError> {
     let description = match (parameters.optional("code_challenge")?, parameters.optional("code_challenge_method")?) {
-        (None, None) if application.is_public() => "a public client must send code_challenge",
+        (None, None) if application.connection.is_public() => "a public client must send code_challenge",
         (None, None) => return Ok(None),
         (None, Some(_)) => "code_challenge is missing",
         (Some(challenge), Some("S256")) => match Hash::from_base64(challenge) {

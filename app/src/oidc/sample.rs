@@ -8,8 +8,8 @@ use super::exchange::ClientCredentials;
 use super::path::{AUTHORIZE, LOGOUT};
 use super::provider::Provider;
 use super::request::{Parameters, with_query};
-use super::sample_client::{CLIENT_ID, PAGE};
 use super::token::Hash;
+use crate::applications::sample::{CLIENT_ID, PAGE};
 use crate::session::Notes;
 use crate::ui::prelude::*;
 

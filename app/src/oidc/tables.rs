@@ -3,14 +3,11 @@
 
 use postern_core::engine::RecordKey;
 use postern_core::model::{GrantId, Secret, Timestamp, UserId, secret};
-use postern_core::port::{IndexRange, Key, Order};
+use postern_core::port::Key;
 use serde::{Deserialize, Serialize};
 
-use super::application::Application;
 use super::grant::Grant;
 use crate::users;
-
-const APPLICATIONS: &str = "oidc-application";
 
 /// One signing key for each algorithm, as PKCS#8.
 #[derive(Clone, Serialize, Deserialize)]
@@ -32,34 +29,8 @@ pub(super) struct LogoutJob {
     pub sid: Option<String>,
 }
 
-/// A refused request or a failed back-channel logout, as operators see it.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct RefusedRequest {
-    pub at: Timestamp,
-    /// OAuth's error code.
-    pub error: String,
-    pub description: String,
-    /// The value that was refused, such as a redirect URI. Anybody may have sent it.
-    pub value: Option<String>,
-}
-
 fn slot() -> String {
     Key::identity_slot("oidc")
-}
-
-/// An application that was registered in the store.
-pub(crate) fn application(client_id: &str) -> RecordKey<Application> {
-    RecordKey::ordered(slot(), APPLICATIONS, client_id)
-}
-
-/// The first `limit` of those applications, by client id.
-pub(super) fn applications(limit: usize) -> IndexRange {
-    IndexRange { slot: slot(), index: APPLICATIONS.to_owned(), order: Order::Ascending, after: None, limit }
-}
-
-/// The log of an application's last refusals.
-pub(super) fn refusals(client_id: &str) -> RecordKey<RefusedRequest> {
-    RecordKey::new(slot(), format_args!("oidc-refusal/{client_id}"))
 }
 
 /// The past, current and future signing keys, oldest first.

@@ -10,16 +10,13 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::model::{EmailAddress, GroupName, Timestamp, UserId};
-use postern_core::port::{Key, LoadedRecord, Revision};
+use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId};
+use postern_core::port::{Key, Revision};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::records::{PeopleCursor, PersonRow, Standing};
 use super::tables;
 use crate::backend::Backend;
-
-/// How many rows are loaded in one call.
-const BATCH: usize = 1_000;
 
 /// A state that accounts can be listed by.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,7 +99,7 @@ impl AccountOrder {
 pub(crate) struct AccountFilter {
     /// An id, or words that are each a part of the name, the user name, or a current or former address.
     pub search: Option<String>,
-    pub group: Option<GroupName>,
+    pub group: Option<GroupId>,
     pub status: Option<AccountStatus>,
     /// Whether to select only accounts with an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
@@ -244,6 +241,12 @@ impl People {
         self.select(|row| row.last_sign_in <= time && !row.has_role && AccountStatus::Active.applies_to(row)).await
     }
 
+    /// Calls `inspect` with the row of each account.
+    pub(crate) async fn for_each(&self, mut inspect: impl FnMut(UserId, &PersonRow)) -> Result<(), InternalError> {
+        rows(&self.refresh().await?).for_each(|(id, row)| inspect(id, row));
+        Ok(())
+    }
+
     async fn select(&self, is_selected: impl Fn(&PersonRow) -> bool) -> Result<Vec<UserId>, InternalError> {
         Ok(rows(&self.refresh().await?).filter(|(_, row)| is_selected(row)).map(|(id, _)| id).collect())
     }
@@ -267,16 +270,7 @@ impl People {
 
     /// Loads the rows of a bucket, and decrypts those that have changed. Corrupt ones are logged and skipped.
     async fn reload(&self, number: u8, bucket: &mut Bucket) -> Result<(), InternalError> {
-        let mut records: Vec<(String, LoadedRecord)> = Vec::new();
-        loop {
-            let after = records.last().map(|(position, _)| position.clone());
-            let batch = self.backend.store.range(&tables::people(number, after, BATCH), self.backend.now()).await?;
-            let is_last = batch.len() < BATCH;
-            records.extend(batch);
-            if is_last {
-                break;
-            }
-        }
+        let records = self.backend.store.range_all(tables::people(number), self.backend.now()).await?;
         let mut known = std::mem::take(&mut bucket.rows);
         for (position, record) in records {
             let Ok(id) = position.parse() else { continue };

@@ -6,8 +6,8 @@ use postern_core::assurance;
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::has_second_factor;
 use postern_core::model::{
-    ChangeNumber, DeviceHandle, EmailAddress, FactorId, FactorStrength, GrantId, GroupName, RecoveryLink,
-    SessionHandle, Timestamp, User, UserId,
+    ChangeNumber, DeviceHandle, EmailAddress, FactorId, FactorStrength, GrantId, GroupId, RecoveryLink, SessionHandle,
+    Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
@@ -48,7 +48,7 @@ pub(crate) struct PersonRow {
     pub address: String,
     /// The current and former addresses, normalised.
     pub addresses: Vec<String>,
-    pub groups: Vec<GroupName>,
+    pub groups: Vec<GroupId>,
     pub standing: Standing,
     pub has_role: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.

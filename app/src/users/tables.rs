@@ -114,9 +114,10 @@ pub(super) fn person(id: UserId) -> RecordKey<PersonRow> {
     RecordKey::ordered(Key::identity_slot(DERIVED), people_index(bucket_of(id)), id)
 }
 
-/// A page of the rows of a bucket.
-pub(super) fn people(bucket: u8, after: Option<String>, limit: usize) -> IndexRange {
-    IndexRange { slot: Key::identity_slot(DERIVED), index: people_index(bucket), order: Order::Ascending, after, limit }
+/// The first page of the rows of a bucket.
+pub(super) fn people(bucket: u8) -> IndexRange {
+    let index = people_index(bucket);
+    IndexRange { slot: Key::identity_slot(DERIVED), index, order: Order::Ascending, after: None, limit: 1_000 }
 }
 
 fn people_index(bucket: u8) -> String {

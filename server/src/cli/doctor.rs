@@ -1,17 +1,16 @@
 //! `postern doctor`: diagnoses an installation. It changes nothing, and can run next to a running portal.
 
-use std::collections::BTreeSet;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use clap::Args;
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
+use postern_app::applications::{Catalog, Warning};
 use postern_app::maintenance::seal_canary;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::Clock as _;
 use postern_core::rules::features::Availability;
-use postern_core::rules::gate::Requirement;
 use postern_core::rules::sign_up::SignUp;
 use reqwest::redirect::Policy;
 use rsntp::AsyncSntpClient;
@@ -98,7 +97,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.push(("public_origin", check_origin(&config.public_origin)));
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
-    findings.extend(check_level_3(config).await.map(|finding| ("level 3", finding)));
+    findings.extend(check_applications(config).await);
     findings.extend(check_audit_log(config).await.map(|finding| ("audit log", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
@@ -148,30 +147,33 @@ fn check_public_access(config: &Config) -> Finding {
     (if is_sign_up_open { Good } else { Advice }, format!("can {}", abilities.join(", ")))
 }
 
-/// Lists the applications in which self-service sign-up makes level 3 no stronger than a mailbox.
-async fn check_level_3(config: &Config) -> Option<Finding> {
-    if config.settings.sign_up == SignUp::Closed {
-        return None;
-    }
-    let mut names = BTreeSet::new();
-    for rule in config.gate.rules.iter() {
-        if rule.requirement().is_some_and(Requirement::has_level_3_without_groups) {
-            names.extend(rule.hosts.iter().map(ToString::to_string));
+/// Returns a finding for each warning, with the applications that it concerns.
+async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
+    let applications = match operator::applications(config).await {
+        Ok(applications) => applications.into_iter().map(|it| (it.name, it.warnings)).collect(),
+        // A store that is empty or unavailable has nothing to add, and the store check reports it.
+        Err(_) => declared_warnings(config),
+    };
+    let mut concerned = Vec::<(Warning, Vec<String>)>::new();
+    for (name, warnings) in applications {
+        for warning in warnings {
+            match concerned.iter_mut().find(|(known, _)| *known == warning) {
+                Some((_, names)) => names.push(name.clone()),
+                None => concerned.push((warning, vec![name.clone()])),
+            }
         }
     }
-    // A store that is empty or unavailable has no applications to add, and the store check reports it.
-    let stored = operator::applications(config).await.unwrap_or_default();
-    let stored = stored.iter().filter_map(|fields| fields.validate().ok());
-    for settings in config.apps.applications.iter().map(|it| it.settings.clone()).chain(stored) {
-        if settings.requirement.has_level_3_without_groups() {
-            names.insert(settings.name);
-        }
-    }
-    let names = Vec::from_iter(names).join(", ");
-    let text = format!(
-        "anybody whose mailbox sign_up admits can create an account and add a key; limit `who` to groups for {names}"
-    );
-    (!names.is_empty()).then_some((Advice, text))
+    let finding = |(warning, names): (Warning, Vec<String>)| {
+        let severity = if matches!(warning, Warning::Host { .. }) { Problem } else { Advice };
+        let subject = if warning == Warning::Level3WithoutGroups { "level 3" } else { "applications" };
+        (subject, (severity, format!("{}: {}", names.join(", "), warning.describe())))
+    };
+    concerned.into_iter().map(finding).collect()
+}
+
+fn declared_warnings(config: &Config) -> Vec<(String, Vec<Warning>)> {
+    let catalog = Catalog::of_declarations(config.declarations(), &config.settings, SystemClock.now());
+    catalog.applications().map(|it| (it.name.clone(), catalog.warnings(it, &config.settings))).collect()
 }
 
 /// Warns before audit events are dropped. Returns `None` if the store cannot be read, which the store check reports.

@@ -30,7 +30,9 @@ use crate::{mail, process};
 
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
-use operator::{AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, GateArgs, InvitationsArgs, Request, TokensArgs};
+use operator::{
+    AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, GateArgs, GroupsArgs, InvitationsArgs, Request, TokensArgs,
+};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
 
@@ -78,16 +80,19 @@ enum Command {
         #[arg(long, default_value = "en")]
         language: Language,
     },
-    /// Manages accounts, groups and roles
+    /// Manages accounts, their groups and their roles
     #[command(after_help = examples(&["accounts why ada@example.org"]))]
     Accounts(AccountsArgs),
+    /// Creates, renames and deletes groups
+    #[command(after_help = examples(&["groups create staff"]))]
+    Groups(GroupsArgs),
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
     Invitations(InvitationsArgs),
     /// Imports and assigns hardware tokens
     #[command(after_help = examples(&["tokens import delivery.pskc"]))]
     Tokens(TokensArgs),
-    /// Registers applications for OpenID Connect
+    /// Protects applications, with OpenID Connect or behind a reverse proxy
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Apps(AppsArgs),
     /// Exports and verifies the audit log
@@ -227,6 +232,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
         Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
         Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
+        Command::Groups(args) => operator::run(config, Request::Groups(args.command), args.json).await,
         Command::Apps(args) => operator::run(config, Request::Apps(args.command), args.json).await,
         Command::Audit(args) => operator::run(config, Request::Audit(args.command), args.json).await,
         Command::Gate(args) => operator::run(config, Request::Gate(args.command), args.json).await,

@@ -12,12 +12,12 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use futures::FutureExt as _;
-use postern_app::gate::Gate;
-use postern_app::oidc::Provider;
+use postern_app::Services;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use url::Url;
 
 use crate::app::{App, Platform};
+use crate::applications;
 use crate::config::{Config, ConfigSources, Mail};
 use crate::listener::bind;
 use crate::mail::{ReloadableTransport, Smtp};
@@ -73,8 +73,7 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         initial: config.clone(),
         logger,
         mail: app.mail.clone(),
-        gate: app.services.gate.clone(),
-        oidc: app.services.oidc.clone(),
+        services: Arc::clone(&app.services),
     };
     tokio::spawn(reloader.run(hangup));
 
@@ -144,30 +143,29 @@ struct Reloader {
     initial: Config,
     logger: Logger,
     mail: Arc<ReloadableTransport>,
-    gate: Gate,
-    oidc: Provider,
+    services: Arc<Services>,
 }
 
 impl Reloader {
     async fn run(self, mut hangup: Signal) {
         while hangup.recv().await.is_some() {
-            if let Err(error) = self.reload() {
+            if let Err(error) = self.reload().await {
                 tracing::error!(%error, "cannot reload the configuration; nothing has changed");
             }
         }
     }
 
     /// Applies the settings that can change at run time, and logs the names of those that need a restart.
-    fn reload(&self) -> Result<()> {
+    async fn reload(&self) -> Result<()> {
         let config = Config::load(&self.sources)?;
         // Switching to or from demo mode needs a restart.
         let smtp = match (&self.initial.mail, &config.mail) {
             (Mail::Smtp(_), Mail::Smtp(settings)) => Some(Smtp::new(settings)?),
             _ => None,
         };
+        self.services.applications.reload(config.declarations()).await?;
+        applications::log_mistakes(&self.services);
         self.logger.set_filter(&config.log)?;
-        self.gate.replace_settings(config.gate.clone());
-        self.oidc.replace_configured(config.apps.applications.clone());
         let mut pending = self.initial.differences(&config);
         pending.retain(|name| *name != "log" && !name.starts_with("gate."));
         if let Some(smtp) = smtp {

@@ -12,8 +12,6 @@ use postern_app::maintenance::{
 };
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
-use postern_core::rules::gate::{Access, Member, Requirement};
-use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::MasterBytes;
 use serde_json::json;
 
@@ -64,7 +62,7 @@ pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
     let spinner = progress::spinner("Updating indexes");
     let portal = app::open_services_on_store(config, &store, &master_keys).await?;
     import_old_events(&portal.backend, &portal.audit).await?;
-    let excluded = excluded_accounts(&portal.backend, requirements(config)).await?;
+    let excluded = excluded_accounts(&portal.backend, &portal.applications.last_known()).await?;
     portal.maintenance.rebuild_if_needed().await?;
     drop(spinner);
     if prints_json {
@@ -156,24 +154,6 @@ async fn write_backup(config: &Config, upgrade: &Upgrade<'_>, now: Timestamp) ->
     }
     file.append(&encoder.end(|hash| upgrade.seal_backup(hash)))?;
     Ok(file.finish()?)
-}
-
-/// Returns what the configuration restricts to certain accounts, each with its name.
-fn requirements(config: &Config) -> Vec<(String, Requirement)> {
-    let mut requirements = Vec::new();
-    if let SignUp::Listed(entries) = &config.settings.sign_up {
-        let members = entries.iter().cloned().map(Member::Listed).collect();
-        requirements.push(("sign_up".to_owned(), Requirement { members, ..Requirement::level(1) }));
-    }
-    for rule in config.gate.rules.iter() {
-        if let Access::Restricted(requirement) = &rule.access {
-            requirements.extend(rule.hosts.iter().map(|host| (host.to_string(), requirement.clone())));
-        }
-    }
-    for application in &config.apps.applications {
-        requirements.push((application.settings.name.clone(), application.settings.requirement.clone()));
-    }
-    requirements
 }
 
 fn print_report(excluded: &[ExcludedAccount]) {

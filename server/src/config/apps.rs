@@ -2,12 +2,13 @@
 
 use std::path::PathBuf;
 
-use postern_app::oidc::{Application, ApplicationFields, Source};
+use postern_app::applications::{Application, ApplicationFields, Source};
 use postern_app::settings::{ConfigErrors, ParseResult, expected};
 use postern_core::model::Secret;
 use toml::de::{DeTable, DeValue};
 
 use super::files::{TomlFile, read_secret};
+use super::parse;
 use super::table::ValueReader;
 
 pub(super) const KEY: &str = "apps";
@@ -45,23 +46,27 @@ impl ConfiguredApps {
     }
 
     fn add(&mut self, values: &mut ValueReader<'_>, table: &DeTable<'_>, offset: usize) {
-        let mut fields = ApplicationFields::default();
+        let mut fields = ApplicationFields { who: Some(vec!["everyone".to_owned()]), ..ApplicationFields::default() };
         let earlier_errors = values.errors.0.len();
         let mut client_id = None;
         let mut secret = None;
-        let mut is_public = false;
         for (name, value) in table {
             let key = &format!("{KEY}.{}", name.get_ref());
             match (name.get_ref().as_ref(), value.get_ref()) {
-                ("name", _) => fields.name.extend(values.scalar(key, value, text)),
-                ("redirect_uris", _) => fields.redirect_uris = values.list(key, value, text),
-                ("post_logout_redirect_uris", _) => fields.post_logout_redirect_uris = values.list(key, value, text),
-                ("backchannel_logout_uri", _) => fields.backchannel_logout_uri.extend(values.scalar(key, value, text)),
-                ("url", _) => fields.url.extend(values.scalar(key, value, text)),
-                ("level", _) => fields.level.extend(values.scalar(key, value, text)),
-                ("fresh", _) => fields.fresh.extend(values.scalar(key, value, text)),
-                ("who", _) => fields.who = values.list(key, value, text),
-                ("algorithm", _) => fields.algorithm.extend(values.scalar(key, value, text)),
+                ("name", _) => fields.name = values.scalar(key, value, text),
+                ("description", _) => fields.description = values.scalar(key, value, text),
+                ("redirect_uris", _) => fields.redirect_uris = Some(values.list(key, value, text)),
+                ("post_logout_redirect_uris", _) => {
+                    fields.post_logout_redirect_uris = Some(values.list(key, value, text))
+                }
+                ("backchannel_logout_uri", _) => fields.backchannel_logout_uri = values.scalar(key, value, text),
+                ("url", _) => fields.url = values.scalar(key, value, text),
+                ("level", _) => fields.level = values.scalar(key, value, parse::integer(1..=3)),
+                ("fresh", _) => fields.fresh = values.scalar(key, value, seconds),
+                ("who", _) => fields.who = Some(values.list(key, value, text)),
+                ("algorithm", _) => fields.algorithm = values.scalar(key, value, text),
+                ("scopes", _) => fields.scopes = Some(values.list(key, value, text)),
+                ("refresh_lifetime", _) => fields.refresh_lifetime = values.scalar(key, value, seconds),
                 ("client_id", _) => client_id = values.scalar(key, value, parse_client_id),
                 ("client_secret", _) => {
                     secret = values.scalar(key, value, parse_secret);
@@ -72,31 +77,30 @@ impl ConfiguredApps {
                     self.secret_files.extend(found.as_ref().map(|(path, _)| path.clone()));
                     secret = found.map(|(_, secret)| secret);
                 }
-                ("public", DeValue::Boolean(value)) => is_public = *value,
-                ("public", _) => values.error(key, value.span().start, "expected true or false"),
+                ("public", DeValue::Boolean(value)) => fields.public = Some(*value),
+                ("allow_http", DeValue::Boolean(value)) => fields.allow_http = Some(*value),
+                ("public" | "allow_http", _) => values.error(key, value.span().start, "expected true or false"),
                 _ => values.error(key, value.span().start, "unknown key; settings belong above the first [[apps]]"),
             }
         }
         let find = |name: &str| table.keys().find(|key| key.get_ref() == name).map(|key| key.span().start);
         let secrets = ["client_secret", "client_secret_file"].into_iter().filter_map(find).count();
-        if secrets + usize::from(is_public) != 1 {
+        if secrets + usize::from(fields.public == Some(true)) != 1 {
             values.error(KEY, offset, "exactly one of client_secret, client_secret_file and public = true is required");
         }
         if find("client_id").is_none() {
             values.error("apps.client_id", offset, "required");
         }
         let Some(client_id) = client_id.filter(|_| values.errors.0.len() == earlier_errors) else { return };
-        let is_taken = |other: &Application| {
-            other.client_id == client_id || other.settings.name.to_lowercase() == fields.name.to_lowercase()
+        let is_taken = |new: &Application| {
+            let name = new.name.to_lowercase();
+            self.applications.iter().any(|other| other.id == new.id || other.name.to_lowercase() == name)
         };
-        match fields.validate() {
-            Ok(_) if self.applications.iter().any(is_taken) => {
+        match fields.create(client_id, Source::ConfigFile, secret.as_ref().map(|secret| secret.expose().as_str())) {
+            Ok(application) if is_taken(&application) => {
                 values.error(KEY, offset, "an earlier application has the same client_id or name");
             }
-            Ok(settings) => {
-                let secret = secret.as_ref().map(|secret| secret.expose().as_str());
-                self.applications.push(Application::new(client_id, secret, Source::ConfigFile, settings));
-            }
+            Ok(application) => self.applications.push(application),
             Err(field) => {
                 let key = format!("{KEY}.{}", field.name());
                 let message = format!("missing or invalid. {}", field.expectation());
@@ -113,6 +117,11 @@ fn text(text: &str) -> ParseResult<String> {
     } else {
         Ok(text.to_owned())
     }
+}
+
+fn seconds(text: &str) -> ParseResult<u64> {
+    let secs = humantime::parse_duration(text).ok().map(|duration| duration.as_secs()).filter(|secs| *secs > 0);
+    secs.ok_or_else(|| expected("a duration such as 10m or 90d", text))
 }
 
 fn parse_client_id(text: &str) -> ParseResult<String> {

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::gate::{GateSettings, RemoteUser};
+use postern_app::applications::{GateSettings, RemoteUser};
 use postern_app::settings;
 use postern_app::settings::{Field, ParseResult, Reader, expected, list, max_session_lifetime, optional, setting};
 use postern_core::rules::gate::{
@@ -17,7 +17,7 @@ use super::table::ValueReader;
 
 settings! {
     struct GateSection {
-        /// TOML file with the access rules for forward auth. If unset, the gate denies every request.
+        /// TOML file with access rules for forward auth, besides the stored applications. The gate denies all other hosts.
         file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
         /// Domains of the protected applications, such as `example.org`. All their hosts receive the gate's cookie.
         cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),
@@ -106,7 +106,7 @@ impl RulesParser<'_> {
         let mut is_public = false;
         let mut level = None;
         let mut fresh = None;
-        let mut allowed_members = Vec::new();
+        let mut allowed_members = vec![Member::Everyone];
         for (key, value) in table {
             let key = key.get_ref().as_ref();
             match key {
@@ -160,7 +160,7 @@ fn method(text: &str) -> ParseResult<Method> {
 }
 
 fn member(text: &str) -> ParseResult<Member> {
-    text.parse().map_err(|_| expected("an email address, @domain or group:name", text))
+    text.parse().map_err(|_| expected("an email address, @domain, group:name or everyone", text))
 }
 
 /// Parses a rule's `fresh` value, the maximum authentication age. The upper bound is the session lifetime.

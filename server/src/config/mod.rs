@@ -28,8 +28,8 @@ use std::{fs, io};
 
 use ipnet::IpNet;
 use postern_app::admin::Admin;
+use postern_app::applications::{Declarations, GateSettings};
 use postern_app::branding::{Accent, Branding, Logo};
-use postern_app::gate::GateSettings;
 use postern_app::settings;
 use postern_app::settings::{RawValues, Settings, Source, computed, list, optional, setting};
 use postern_core::model::Secret;
@@ -214,6 +214,11 @@ pub enum LogFormat {
 pub struct DataDirError(PathBuf, io::Error);
 
 impl Config {
+    /// Returns the rules of the gate and the `[[apps]]`.
+    pub fn declarations(&self) -> Declarations {
+        Declarations { gate: self.gate.clone(), applications: self.apps.applications.clone() }
+    }
+
     /// Merges, parses and validates the configuration.
     ///
     /// # Errors

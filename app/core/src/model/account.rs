@@ -7,7 +7,7 @@ use serde_bytes::ByteBuf;
 
 use super::{
     AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, EmailAddress, FactorId, FactorRecord,
-    FactorState, FactorStrength, GroupName, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
+    FactorState, FactorStrength, GroupId, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -82,8 +82,8 @@ pub struct Account {
     pub signed_out_devices: Vec<DeviceHandle>,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
-    /// Operator-assigned groups, sorted. Passed to applications in forward auth responses.
-    pub groups: Vec<GroupName>,
+    /// The groups that operators have put the account into, sorted. Some may have been deleted since.
+    pub groups: Vec<GroupId>,
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
     /// Browsers that signed in before, the least recently seen first.

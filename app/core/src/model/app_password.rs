@@ -9,7 +9,7 @@ use sha2::{Digest, Sha256};
 use subtle::ConstantTimeEq as _;
 
 use super::{
-    AppPasswordId, EmailAddress, GroupName, IdError, OpenedApplications, Secret, Session, Timestamp, UserId, secret,
+    AppPasswordId, EmailAddress, GroupId, IdError, OpenedApplications, Secret, Session, Timestamp, UserId, secret,
 };
 
 /// What the rules of the gate know about an account.
@@ -18,7 +18,7 @@ pub struct Membership {
     /// The email address, which rules match in full or by its domain.
     pub address: EmailAddress,
     /// The groups.
-    pub groups: Vec<GroupName>,
+    pub groups: Vec<GroupId>,
 }
 
 /// A stored app password.

@@ -1,16 +1,30 @@
-//! Account groups, used in forward auth access rules.
+//! Groups of accounts, by which applications admit people.
 
+use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use super::id::GroupId;
+
 /// The maximum length of a name, in characters.
 const MAX_CHARS: usize = 32;
 
-/// The name of a group: 1 to 32 lower-case ASCII letters, digits, dots, dashes and underscores. Applications get the
-/// names of an account's groups in a header, separated by commas.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// A group. Accounts and stored applications refer to its id, so that it can be renamed.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Group {
+    /// The id, which is never reused.
+    pub id: GroupId,
+    /// The name, which no other group has.
+    pub name: GroupName,
+    /// What the group is for.
+    pub description: Option<String>,
+}
+
+/// The name of a group: 1 to 32 ASCII letters, digits, dots, dashes and underscores. Applications get the names of an
+/// account's groups as they were written, but names are compared without regard to case.
+#[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct GroupName(String);
 
@@ -24,16 +38,39 @@ impl GroupName {
     pub fn as_str(&self) -> &str {
         &self.0
     }
+
+    fn lower_case(&self) -> impl Iterator<Item = u8> {
+        self.0.bytes().map(|byte| byte.to_ascii_lowercase())
+    }
+}
+
+impl PartialEq for GroupName {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.eq_ignore_ascii_case(&other.0)
+    }
+}
+
+impl Eq for GroupName {}
+
+impl Ord for GroupName {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.lower_case().cmp(other.lower_case())
+    }
+}
+
+impl PartialOrd for GroupName {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 impl FromStr for GroupName {
     type Err = InvalidGroup;
 
-    /// Parses a group name and converts it to lower case.
     fn from_str(text: &str) -> Result<Self, InvalidGroup> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".-_".contains(&byte);
         let is_valid = (1..=MAX_CHARS).contains(&text.len()) && text.bytes().all(is_allowed);
-        if is_valid { Ok(Self(text.to_ascii_lowercase())) } else { Err(InvalidGroup) }
+        if is_valid { Ok(Self(text.to_owned())) } else { Err(InvalidGroup) }
     }
 }
 
@@ -61,8 +98,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn group_name_keeps_its_case_and_is_compared_without_it() {
+        let name = |text: &str| text.parse::<GroupName>().expect("a name");
+        assert_eq!(name("GrafanaAdmin-2").as_str(), "GrafanaAdmin-2");
+        assert_eq!(name("Staff"), name("sTAFF"));
+        assert!(name("admins") < name("Staff"));
+    }
+
+    #[test]
     fn group_name_must_be_short_and_header_safe() {
-        assert_eq!("Staff-2".parse::<GroupName>().expect("a name").as_str(), "staff-2");
         for text in ["", "a b", "a,b", "a\r\nb", "\u{fc}", "group:staff", &"a".repeat(33)] {
             assert_eq!(text.parse::<GroupName>(), Err(InvalidGroup), "{text:?}");
         }

@@ -81,6 +81,11 @@ id! {
 }
 
 id! {
+    /// Identifies a group of accounts.
+    GroupId
+}
+
+id! {
     /// Identifies an API client. API key rotation creates a client with a new id.
     ClientId
 }

@@ -45,10 +45,10 @@ pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Sess
 pub use email::Email;
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
-pub use group::{GroupName, InvalidGroup};
+pub use group::{Group, GroupName, InvalidGroup};
 pub use id::{
-    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, IdError, QuorumId, SessionHandle,
-    UserId,
+    AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, IdError, QuorumId,
+    SessionHandle, UserId,
 };
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};

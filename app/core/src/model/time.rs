@@ -26,6 +26,14 @@ impl Timestamp {
         Self(secs.saturating_mul(1000))
     }
 
+    /// Parses a time (RFC 3339), or a day such as `2027-03-22`, which begins at midnight UTC.
+    ///
+    /// # Errors
+    /// Fails if the text is neither.
+    pub fn parse_day_or_time(text: &str) -> Result<Self, InvalidTime> {
+        text.parse().or_else(|_| format!("{text}T00:00:00Z").parse())
+    }
+
     /// Returns the milliseconds since the epoch.
     pub const fn as_millis(self) -> i64 {
         self.0

@@ -522,6 +522,19 @@ pub trait Store: Send + Sync + 'static {
     /// only at the end of the index. The cost does not depend on the size of the index.
     async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>>;
 
+    /// Returns all pages of an ordered index, from that of `range` on.
+    async fn range_all(&self, mut range: IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let mut records = Vec::new();
+        loop {
+            let page = self.range(&range, now).await?;
+            range.after = page.last().filter(|_| page.len() == range.limit).map(|(position, _)| position.clone());
+            records.extend(page);
+            if range.after.is_none() {
+                return Ok(records);
+            }
+        }
+    }
+
     /// Applies all of a commit if its conditions hold, and otherwise nothing. Also fails, without a change, if the commit
     /// is [invalid](Commit::validate). A commit that only deletes records succeeds even if Redis is full.
     async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome>;

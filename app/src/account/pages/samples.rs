@@ -10,12 +10,12 @@ use super::report::{ReportPage, Stage};
 use super::save_session::SaveSessionPage;
 use crate::account::from_session::ClaimableFactor;
 use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
+use crate::applications::{AccessVerdict, ApplicationVerdict};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
 use crate::factors::email::EmailCode;
 use crate::factors::samples::account_session;
 use crate::factors::webauthn::PasskeyDetails;
-use crate::gate::{AccessVerdict, ApplicationVerdict};
 use crate::oidc::Device;
 use crate::ui::enrolment_cards;
 use crate::ui::prelude::*;
@@ -120,6 +120,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
             name: "wiki.example.org".to_owned(),
             url: "https://wiki.example.org/".to_owned(),
             access: AccessVerdict::Allowed { level: 2 },
+            needs_factor_by: None,
         }],
         tokens: Vec::new(),
         may_change_address: true,

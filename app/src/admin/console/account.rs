@@ -15,10 +15,10 @@ use super::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{
     AccountOperation, AccountState, AccountView, AdminRefusal, AdminService, AdminTokenView, Diagnosis, FactorView,
-    OperationKind, Reason, Result, UseCaseError,
+    IssuedRecoveryLink, OperationKind, Reason, Result, UseCaseError,
 };
+use crate::applications::AccessVerdict;
 use crate::audit::AuditRecord;
-use crate::gate::AccessVerdict;
 use crate::i18n;
 use crate::ui::prelude::*;
 
@@ -65,15 +65,19 @@ async fn change(account: Input, operation: Input, value: Input, fingerprint: Inp
     let action = parse_operation(&operation)?;
     let value = value.text();
     let fingerprint = Some(fingerprint.text().to_owned());
-    let reply = match admin.apply(&id, &AccountOperation { action, value: Some(value.to_owned()), fingerprint }).await {
-        Ok(Some(link)) => {
+    let reply = match apply(&admin, id, &AccountOperation { action, value: Some(value.to_owned()), fingerprint }).await
+    {
+        Ok(Applied::RecoveryLink(link)) => {
             let message = message!("admin-recovery-link-issued");
             let url = link.url.expose().clone();
             let page = secret_page(message, t!("admin-recovery-link-label"), url, account_url(id));
             return Ok(Reply::page(t!("admin-recovery-link-label"), &["copy.js"], page));
         }
-        Ok(None) if action == OperationKind::Delete => return Ok(done(Page::AdminAccounts, t!("admin-deleted"))),
-        Ok(None) => done(PAGE, t!("admin-changed")),
+        Ok(Applied::NewGroup) => done(PAGE, t!("admin-group-created", name = value.trim())),
+        Ok(Applied::Other) if action == OperationKind::Delete => {
+            return Ok(done(Page::AdminAccounts, t!("admin-deleted")));
+        }
+        Ok(Applied::Other) => done(PAGE, t!("admin-changed")),
         Err(UseCaseError::Refused(refusal)) if !matches!(refusal, AdminRefusal::Shared(Refusal::StepUp { .. })) => {
             let reply = Reply::flash(refusal, PAGE).with(field!(Change.operation), operation.text());
             reply.with(field!(Change.value), value)
@@ -81,6 +85,21 @@ async fn change(account: Input, operation: Input, value: Input, fingerprint: Inp
         Err(error) => return Err(error.into()),
     };
     Ok(reply.with(field!(Change.account), id).for_id(id))
+}
+
+/// What the page has to say about a change.
+enum Applied {
+    RecoveryLink(IssuedRecoveryLink),
+    NewGroup,
+    Other,
+}
+
+async fn apply(admin: &AdminService, id: &str, operation: &AccountOperation) -> Result<Applied> {
+    if operation.action == OperationKind::AddGroup {
+        let group = parse(operation.value.as_deref().unwrap_or_default(), "group")?;
+        return Ok(if admin.add_to_group(&id, &group).await? { Applied::NewGroup } else { Applied::Other });
+    }
+    Ok(admin.apply(&id, operation).await?.map_or(Applied::Other, Applied::RecoveryLink))
 }
 
 fn parse_operation(name: &Input) -> UiResult<OperationKind> {

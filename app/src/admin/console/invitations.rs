@@ -38,7 +38,9 @@ async fn invite(address: Input, name: Input, username: Input, groups: Input) -> 
     let [name, username, groups] = [name, username, groups].map(|field| Some(field.text().to_owned()));
     let fields = InviteeFields { address: address.text().to_owned(), name, username, groups, language: None };
     let invitation = admin.invite(fields.parse(&[], i18n::current())?).await?;
-    Ok(done(PAGE, t!("admin-invited", address = invitation.address.address)))
+    let mut lines = vec![t!("admin-invited", address = invitation.address.address)];
+    lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
+    Ok(done(PAGE, lines.join("\n")))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/import", protocol = HtmlForm)]

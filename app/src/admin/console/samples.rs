@@ -11,13 +11,12 @@ use super::{
 use crate::admin::audit::Statistics;
 use crate::admin::{
     AccountPage, AccountQuery, AccountState, AccountSummary, AccountView, AdminRefusal, AdminTokenView,
-    ApplicationCredentials, ApplicationView, AuditQuery, Diagnosis, FactorView, HardwareTokenView, Invitation, Reason,
-    SessionView,
+    ApplicationCredentials, ApplicationView, AuditQuery, ConnectionKind, Diagnosis, FactorView, HardwareTokenView,
+    Invitation, Reason, RefusalView, SessionView,
 };
+use crate::applications::{AccessVerdict, ApplicationFields, ApplicationVerdict, Source, Warning};
 use crate::audit::{AuditRecord, DailyCounts};
-use crate::gate::{AccessVerdict, ApplicationVerdict};
 use crate::import::{FileProblem, invalid};
-use crate::oidc::{ApplicationFields, RefusedRequest, Source};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use crate::users::Coverage;
@@ -53,7 +52,15 @@ pub fn samples(samples: &mut Samples) {
         let user_name = "ada".to_owned();
         let groups = Vec::new();
         let until = at().rfc3339();
-        let invitation = Invitation { address: address(), display_name, user_name, groups, until, expired: true };
+        let invitation = Invitation {
+            address: address(),
+            display_name,
+            user_name,
+            groups,
+            created_groups: Vec::new(),
+            until,
+            expired: true,
+        };
         invitations::view(&Frame { flash, ..frame }, first_page(invitation))
     });
     add("hardware-tokens", Page::AdminHardwareTokens, &|frame| {
@@ -72,13 +79,20 @@ pub fn samples(samples: &mut Samples) {
     add("application-read-only", Page::AdminApplication, &|frame| {
         applications::details_view(&Frame { permissions: vec![Permission::ReadAccounts], ..frame }, application())
     });
+    add("application-behind-proxy", Page::AdminApplication, &|frame| {
+        let details = application();
+        let settings = ApplicationFields { hosts: Some(vec!["wiki.example.org".into()]), ..Default::default() };
+        let connection = ConnectionKind::ReverseProxy;
+        let application = ApplicationView { client_id: None, connection, settings, ..details.application.clone() };
+        applications::details_view(&frame, applications::Details { application, ..details })
+    });
     add("application-credentials", Page::AdminApplications, &|_| {
-        let issuer = application().issuer;
-        let client_id = application().application.client_id;
         applications::credentials_view(ApplicationCredentials {
-            issuer,
-            client_id,
+            id: "3f".repeat(16),
+            issuer: Some(application().issuer),
+            client_id: Some("3f".repeat(16)),
             client_secret: Some("9f".repeat(32).into()),
+            warnings: Vec::new(),
         })
     });
     add("audit", Page::AdminAudit, &|frame| audit::view(&frame, &AuditQuery::default(), first_page(event())));
@@ -90,17 +104,32 @@ pub fn samples(samples: &mut Samples) {
 }
 
 fn application() -> applications::Details {
-    let redirect_uris = vec!["https://wiki.example.org/callback".to_owned()];
-    let fields = ApplicationFields { name: "Wiki".into(), redirect_uris, level: "2".into(), ..Default::default() };
-    let error = "invalid_request".into();
-    let description = "redirect_uri is not registered for this application".into();
+    let settings = ApplicationFields {
+        name: Some("Wiki".into()),
+        who: Some(vec!["everyone".into()]),
+        level: Some(2),
+        public: Some(false),
+        redirect_uris: Some(vec!["https://wiki.example.org/callback".into()]),
+        ..ApplicationFields::default()
+    };
     applications::Details {
         issuer: "https://mfa.example.org".into(),
-        application: ApplicationView { client_id: "3f".repeat(16), public: false, source: Source::Store, fields },
-        refusals: vec![RefusedRequest {
-            at: at(),
-            error,
-            description,
+        application: ApplicationView {
+            id: "3f".repeat(16),
+            name: "Wiki".into(),
+            client_id: Some("3f".repeat(16)),
+            connection: ConnectionKind::OpenId,
+            source: Source::Store,
+            level: 2,
+            last_request_at: Some(at().rfc3339()),
+            warnings: vec![Warning::AdmitsStrangers],
+            settings,
+        },
+        refusals: vec![RefusalView {
+            at: at().rfc3339(),
+            account: None,
+            error: "invalid_request".into(),
+            description: "redirect_uri is not registered for this application".into(),
             value: Some("https://wiki.example.org/".into()),
         }],
         account: "ada".into(),
@@ -195,7 +224,8 @@ fn person() -> Person {
         older_events: 0,
     };
     let access = AccessVerdict::LevelTooLow { level: 3, reachable: 2 };
-    let applications = vec![ApplicationVerdict { name: "wiki.example.org".into(), url: String::new(), access }];
+    let applications =
+        vec![ApplicationVerdict { name: "wiki.example.org".into(), url: String::new(), access, needs_factor_by: None }];
     let reasons = vec![Reason::FactorBlocked { factor: "totp".into() }, Reason::ApprovedKeyNeeded];
     let checked = Some(("git.example.org".into(), AccessVerdict::Allowed { level: 2 }));
     Person {

@@ -10,9 +10,12 @@ use postern_core::model::{
 };
 use postern_core::port::{Key, StoredValue};
 use postern_core::rules::sign_up::AllowListEntry;
+use postern_core::seal::LookupKey;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
+use super::applications::Groups;
 use super::output::{Output, expiry};
 use super::tables::{in_identity_slot, owner};
 use super::value::Value;
@@ -78,11 +81,12 @@ pub(super) struct Accounts {
 
 impl Accounts {
     /// Reads the accounts, and ends their sessions. Visitors are left out, because they end with their session.
-    pub fn read(output: &mut Output<'_>, values: Vec<StoredValue>) -> Self {
+    pub fn read(output: &mut Output<'_>, values: Vec<StoredValue>, groups: &mut Groups) -> Self {
         let mut accounts = Self::default();
         for value in values {
             let Some(id) = owner(&value.key) else { continue };
-            let Some(mut user) = output.open(&value).and_then(decode_user) else {
+            let Some(mut user) = output.open(&value).and_then(|record| decode_user(record, output.lookup, groups))
+            else {
                 accounts.unreadable.insert(id);
                 output.keep_unreadable(value, tables::user(id).untyped());
                 continue;
@@ -173,6 +177,7 @@ impl Accounts {
         output: &mut Output<'_>,
         values: Vec<StoredValue>,
         own_domains: &[AllowListEntry],
+        groups: &mut Groups,
     ) -> Result<(), InternalError> {
         let mut invitations: Vec<OldInvitation> = Vec::new();
         for value in values {
@@ -201,7 +206,7 @@ impl Accounts {
 
             let mut account = Account::new(user_name, invitee.language, output.as_of);
             account.display_name = invitee.display_name;
-            account.groups = invitee.groups;
+            account.groups = groups.ids(output.lookup, invitee.groups);
             account.invitation = Some(PendingInvitation {
                 expires_at,
                 is_revoked: false,
@@ -313,10 +318,22 @@ pub(super) fn convert_credentials(output: &mut Output<'_>, values: Vec<StoredVal
 }
 
 /// Returns a user record without its sessions, or `None` if it has an unknown format.
-fn decode_user(mut record: Value) -> Option<User> {
+fn decode_user(mut record: Value, lookup: &LookupKey, groups: &mut Groups) -> Option<User> {
     *record.field("sessions")? = Value::List(Vec::new());
     record.field("account")?.rename("required_grade", "required_strength");
-    rmp_serde::from_slice(&Zeroizing::new(rmp_serde::to_vec_named(&record).ok()?)).ok()
+    let mut group_names = Vec::new();
+    if let Some(names) = record.field("account")?.field("groups") {
+        group_names = decode(&std::mem::replace(names, Value::List(Vec::new())))?;
+    }
+    let mut user: User = decode(&record)?;
+    if let Some(account) = &mut user.account {
+        account.groups = groups.ids(lookup, group_names);
+    }
+    Some(user)
+}
+
+fn decode<T: DeserializeOwned>(value: &Value) -> Option<T> {
+    rmp_serde::from_slice(&Zeroizing::new(rmp_serde::to_vec_named(value).ok()?)).ok()
 }
 
 fn prefix(hash: &[u8; 32]) -> [u8; 16] {

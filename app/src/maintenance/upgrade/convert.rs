@@ -11,6 +11,7 @@ use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 
 use super::accounts::{Accounts, convert_credentials};
+use super::applications::{Groups, convert_applications};
 use super::audit::OldLog;
 use super::output::Output;
 use super::tables::{Kind, kind_of};
@@ -82,17 +83,20 @@ impl Converter {
         };
         let mut take = |kind: Kind| list(by_kind.remove(&kind).unwrap_or_default());
 
-        let mut accounts = Accounts::read(&mut output, take(Kind::User));
+        let mut groups = Groups::default();
+        let mut accounts = Accounts::read(&mut output, take(Kind::User), &mut groups);
         let log =
             OldLog { heads: take(Kind::AuditHead), entries: take(Kind::AuditEntry), outbox: take(Kind::AuditOutbox) };
         log.convert(&mut output, !accounts.is_empty())?;
         accounts.move_user_data(&mut output, take(Kind::UserData));
         accounts.convert_addresses(&mut output, take(Kind::Address))?;
         accounts.convert_names(&mut output, take(Kind::UserName))?;
-        accounts.convert_invitations(&mut output, take(Kind::Invitation), &self.own_domains)?;
+        accounts.convert_invitations(&mut output, take(Kind::Invitation), &self.own_domains, &mut groups)?;
         accounts.convert_tokens(&mut output, take(Kind::HardwareToken))?;
         accounts.convert_grants(&mut output, take(Kind::Grants))?;
         accounts.write(&mut output)?;
+        convert_applications(&mut output, take(Kind::Application), &mut groups)?;
+        groups.write(&mut output)?;
         convert_credentials(&mut output, take(Kind::Credential))?;
         for value in take(Kind::Deletions) {
             output.values.push(StoredValue { key: users::tables::deletions(), content: value.content });

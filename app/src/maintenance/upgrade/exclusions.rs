@@ -6,11 +6,11 @@ use postern_core::engine::InternalError;
 use postern_core::model::{EmailAddress, GroupName, User};
 use postern_core::port::Scope;
 use postern_core::rules::gate::{Member, Requirement};
-use postern_core::rules::sign_up::AllowListEntry;
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use serde::Serialize;
 
+use crate::applications::{Catalog, Groups};
 use crate::backend::Backend;
-use crate::oidc::Application;
 use crate::users::address_of;
 use crate::users::tables::USER;
 
@@ -24,32 +24,20 @@ pub struct ExcludedAccount {
     pub no_longer_matches: Vec<String>,
 }
 
-/// Returns the excluded accounts, ordered by address. `configured` are the requirements in the configuration, each with
-/// the name of what it protects; those of the stored applications are added. Reads the whole store.
+/// Returns the excluded accounts, ordered by address. Reads all accounts.
 ///
 /// # Errors
 ///
 /// Fails if the store is unavailable.
-pub async fn excluded_accounts(
-    backend: &Backend,
-    configured: Vec<(String, Requirement)>,
-) -> Result<Vec<ExcludedAccount>, InternalError> {
-    let mut requirements: BTreeMap<String, Vec<Requirement>> = BTreeMap::new();
-    for (name, requirement) in configured {
-        requirements.entry(name).or_default().push(requirement);
-    }
+pub async fn excluded_accounts(backend: &Backend, catalog: &Catalog) -> Result<Vec<ExcludedAccount>, InternalError> {
+    let requirements = requirements(catalog, &backend.settings.sign_up);
     let mut candidates = BTreeMap::<String, Candidate>::new();
-    let mut scan = backend.store.scan(Scope::Everything, backend.now()).await?;
+    let mut scan = backend.store.scan(Scope::Named(USER.to_owned()), backend.now()).await?;
     while let Some(values) = scan.next().await? {
         for value in values {
-            if value.key.name() == USER {
-                let user = backend.records.decrypt_scanned::<User>(&value)?;
-                candidates.extend(user.and_then(Candidate::of).map(|found| (found.address.normalized(), found)));
-            } else if value.key.name().starts_with("oidc-application/")
-                && let Some(Application { settings, .. }) = backend.records.decrypt_scanned(&value)?
-            {
-                requirements.entry(settings.name).or_default().push(settings.requirement);
-            }
+            let user = backend.records.decrypt_scanned::<User>(&value)?;
+            let candidate = user.and_then(|user| Candidate::of(user, catalog.groups()));
+            candidates.extend(candidate.map(|found| (found.address.normalized(), found)));
         }
     }
     let excluded = candidates.into_iter().filter_map(|(address, candidate)| {
@@ -62,6 +50,24 @@ pub async fn excluded_accounts(
     Ok(excluded.collect())
 }
 
+/// Returns what restricts something to certain accounts, by the name of that.
+fn requirements(catalog: &Catalog, sign_up: &SignUp) -> BTreeMap<String, Vec<Requirement>> {
+    let mut requirements = BTreeMap::<String, Vec<Requirement>>::new();
+    if let SignUp::Listed(entries) = sign_up {
+        let members = entries.iter().cloned().map(Member::Listed).collect();
+        requirements.insert("sign_up".to_owned(), vec![Requirement { members, ..Requirement::level(1) }]);
+    }
+    for rule in catalog.gate().rules.iter() {
+        for host in &rule.hosts {
+            requirements.entry(host.to_string()).or_default().extend(rule.requirement().cloned());
+        }
+    }
+    for application in catalog.applications().filter(|application| application.openid().is_some()) {
+        requirements.entry(application.name.clone()).or_default().push(application.requirement.clone());
+    }
+    requirements
+}
+
 /// An enabled account with a subaddress or an unproved address.
 struct Candidate {
     address: EmailAddress,
@@ -70,11 +76,11 @@ struct Candidate {
 }
 
 impl Candidate {
-    fn of(user: User) -> Option<Self> {
+    fn of(user: User, groups: &Groups) -> Option<Self> {
         let address = address_of(&user).ok()??;
         let has_unproved_address = !user.is_invited() && !user.has_proved_address();
         let is_candidate = !user.is_disabled() && (has_unproved_address || address.normalized().contains('+'));
-        let groups = user.account?.groups;
+        let groups = groups.names(&user.account?.groups);
         is_candidate.then_some(Self { address, groups, has_unproved_address })
     }
 

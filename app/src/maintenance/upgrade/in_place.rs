@@ -5,7 +5,7 @@
 //! | `5` | the old values | write a backup |
 //! | `upgrading` | the old values | delete the new values of an earlier attempt, and write all new values |
 //! | `upgrading: cleanup` | the new values | convert the queued jobs, and delete the old values |
-//! | `6` | the new values | rebuild what is derived from the accounts |
+//! | `7` | the new values | rebuild what is derived from the accounts |
 
 use std::sync::Arc;
 

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `tables` | the old keys, and what becomes of each |
 //! | `convert` | the function from old values to new ones, which an upgrade and a restore share |
-//! | `accounts`, `audit` | its parts, each with the old formats that it reads |
+//! | `accounts`, `applications`, `audit` | its parts, each with the old formats that it reads |
 //! | `output`, `value` | encrypting values again, and renaming their fields |
 //! | `in_place`, `jobs` | applying it to a store, in steps that survive a crash |
 //! | `exclusions` | the accounts that lose access by a new rule |
@@ -12,6 +12,7 @@
 //! To change a layout, extend `tables` and the conversion. The layouts between two releases are not converted.
 
 mod accounts;
+mod applications;
 mod audit;
 mod convert;
 mod exclusions;

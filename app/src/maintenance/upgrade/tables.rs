@@ -5,7 +5,7 @@ use postern_core::model::UserId;
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 
 use crate::audit::AuditEvent;
-use crate::users;
+use crate::{applications, users};
 
 /// The name of an API client's log of users with a long back-off.
 const BACKOFF: &str = "backoff";
@@ -25,6 +25,7 @@ pub(super) enum Kind {
     UserName,
     Invitation,
     HardwareToken,
+    Application,
     /// The OpenID Connect grants of an account.
     Grants,
     /// The ids of deleted accounts, which are not encrypted.
@@ -57,9 +58,9 @@ pub(super) fn kind_of(key: &Key) -> Option<Kind> {
         "audit-head" => Kind::AuditHead,
         "audit" => Kind::AuditEntry,
         "audit-outbox" => Kind::AuditOutbox,
-        "clients" | "digest" | "hardware-token-seed" | "oidc-application" | "oidc-keys" | "oidc-refusal" => {
-            Kind::Moved(in_identity_slot(key))
-        }
+        "oidc-application" => Kind::Application,
+        "oidc-refusal" => Kind::Moved(applications::tables::refused_requests(key.name().split_once('/')?.1).untyped()),
+        "clients" | "digest" | "hardware-token-seed" | "oidc-keys" => Kind::Moved(in_identity_slot(key)),
         "client" => Kind::Moved(Key::ordered(Key::identity_slot("clients"), "client", slot)),
         "waits" => Kind::Moved(Key::new(slot, BACKOFF)),
         "last-invitation" => Kind::Moved(users::tables::last_invitation().untyped()),

@@ -7,9 +7,10 @@ use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::Services;
 use postern_app::admin::{
-    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, AuditQuery, ExportFormat,
+    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, AuditQuery, ExportFormat, GroupFields,
 };
 use postern_app::api::ToProblem as _;
+use postern_app::applications::ApplicationFields;
 use postern_app::audit::Action;
 use postern_app::clients::{ApiCredentials, ClientRefusal};
 use postern_app::users::{AccountOrder, Invitee};
@@ -19,11 +20,12 @@ use postern_core::model::{Refusal, Secret};
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
+use super::apps::{AppsCommand, GroupsCommand};
 use super::protocol::{
-    AccountsCommand, AppsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand,
-    InviteArgs, Output, Reply, Request, RoleCommand, TokensCommand,
+    AccountsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand, InviteArgs,
+    Output, Reply, Request, RoleCommand, TokensCommand,
 };
-use super::text;
+use super::{apps_text, text};
 use crate::backup::Export;
 use crate::upkeep;
 
@@ -62,7 +64,8 @@ async fn dispatch(
         Request::Accounts(command) => accounts(admin, command, replies).await?,
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
-        Request::Apps(command) => apps(admin, command).await?,
+        Request::Apps(command) => Box::pin(apps(admin, command)).await?,
+        Request::Groups(command) => groups(admin, command).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
         Request::Clients(ClientsCommand::Create { owner }) => {
@@ -156,10 +159,12 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
         Command::Delete(account) => done(admin.delete_account(&account.target.name).await?),
         Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {
-            done(admin.set_group(&member.account.name, &member.group, true).await?)
+            let is_created = admin.add_to_group(&member.account.name, &member.group).await?;
+            let created = if is_created { text::created_group(&member.group) } else { String::new() };
+            Output::new(&json!({ "done": true, "group_created": is_created }), |_| format!("{created}Done.\n"))
         }
         Command::Group(GroupCommand::Remove(member)) => {
-            done(admin.set_group(&member.account.name, &member.group, false).await?)
+            done(admin.remove_from_group(&member.account.name, &member.group).await?)
         }
         Command::Group(GroupCommand::List) => {
             let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
@@ -198,15 +203,57 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
 
 async fn apps(admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
     Ok(match command {
-        AppsCommand::Add(app) => {
-            let is_public = app.public;
-            Output::new(&admin.register_application(&(*app).into(), is_public).await?, text::application_credentials)
+        AppsCommand::Add { name, public, settings } => {
+            let mut fields =
+                ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
+            fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+            Output::new(&admin.register_application(&fields).await?, apps_text::credentials)
         }
-        AppsCommand::List => Output::new(admin.applications().await?.as_slice(), text::applications),
-        AppsCommand::Remove { application } => admin.remove_application(&application).await.map(|()| Output::done())?,
+        AppsCommand::List => Output::new(admin.applications().await?.as_slice(), apps_text::applications),
+        AppsCommand::Show(application) => Output::new(&admin.application(&application.name).await?, apps_text::details),
+        AppsCommand::Update { application, rename, from, dry_run, settings } => {
+            let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
+            let change = if dry_run {
+                admin.preview_change(&application.name, &fields).await?
+            } else {
+                admin.change_application(&application.name, &fields).await?
+            };
+            Output::new(&change, apps_text::change)
+        }
+        AppsCommand::Remove(application) => {
+            admin.remove_application(&application.name).await.map(|()| Output::done())?
+        }
+        AppsCommand::NewSecret(application) => {
+            Output::new(&admin.replace_application_secret(&application.name).await?, apps_text::credentials)
+        }
+        AppsCommand::RemovePreviousSecret(application) => {
+            admin.remove_previous_secret(&application.name).await.map(|()| Output::done())?
+        }
         AppsCommand::RotateKeys { drop_old } => {
             let from = admin.rotate_signing_keys(drop_old).await?.rfc3339();
             Output::new(&json!({ "signs_from": from }), |_| format!("New keys are published, and sign from {from}.\n"))
+        }
+    })
+}
+
+async fn groups(admin: &AdminService, command: GroupsCommand) -> admin::Result<Output> {
+    Ok(match command {
+        GroupsCommand::Create { name, description } => {
+            let group = admin.create_group(&GroupFields { name: Some(name.into()), description }).await?;
+            Output::new(&group, |group| format!("Created the group {}.\n", group.name))
+        }
+        GroupsCommand::List => Output::new(admin.groups().await?.as_slice(), apps_text::groups),
+        GroupsCommand::Rename { name, new_name } => {
+            let fields = GroupFields { name: Some(new_name.into()), description: None };
+            Output::new(&admin.change_group(&name, &fields).await?, apps_text::renamed_group)
+        }
+        GroupsCommand::Describe { name, description } => {
+            let group = admin.change_group(&name, &GroupFields { name: None, description: Some(description) }).await?;
+            Output { json: json!(group), ..Output::done() }
+        }
+        GroupsCommand::Delete { name } => {
+            let group = admin.delete_group(&name).await?;
+            Output::new(&group, |group| format!("Deleted the group {}. Members: {}.\n", group.name, group.members))
         }
     })
 }

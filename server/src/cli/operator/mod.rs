@@ -1,10 +1,12 @@
-//! Commands for operators: `accounts`, `invitations`, `tokens`, `apps`, `audit`, `gate`, `clients`, `backup` and
-//! `rotate-keys`.
+//! Commands for operators: `accounts`, `invitations`, `tokens`, `apps`, `groups`, `audit`, `gate`, `clients`, `backup`
+//! and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
 //! `execute`.
 
+mod apps;
+mod apps_text;
 mod backup;
 mod client;
 mod execute;
@@ -19,17 +21,18 @@ use std::io::{self, BufRead, IsTerminal as _, Write as _};
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
 use indicatif::HumanCount;
+use postern_app::admin::ApplicationView;
 use postern_app::audit::Usage;
-use postern_app::oidc::ApplicationFields;
 use postern_core::model::{ApiKey, EmailAddress};
 use serde_json::json;
 
+use self::apps::{AppsCommand, GroupsCommand};
 pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
 use self::protocol::{
-    AccountsCommand, AppsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand,
-    Output, Reply, TokensCommand,
+    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand, Output, Reply,
+    TokensCommand,
 };
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
@@ -40,6 +43,7 @@ pub type AccountsArgs = OperatorArgs<AccountsCommand>;
 pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
 pub type TokensArgs = OperatorArgs<TokensCommand>;
 pub type AppsArgs = OperatorArgs<AppsCommand>;
+pub type GroupsArgs = OperatorArgs<GroupsCommand>;
 pub type AuditArgs = OperatorArgs<AuditCommand>;
 pub type GateArgs = OperatorArgs<GateCommand>;
 pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
@@ -79,8 +83,8 @@ pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
     }
 }
 
-/// Returns the settings of the applications that sign people in with OpenID Connect.
-pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationFields>> {
+/// Returns all applications.
+pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationView>> {
     let output = client::send(config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
     Ok(serde_json::from_value(output.json)?)
 }
@@ -197,7 +201,7 @@ mod tests {
                 "ada@example.org --language de --group staff",
                 json!({ "addresses": [ADA], "file": null, "groups": ["staff"], "language": "de" }),
             ),
-            ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "staff" })),
+            ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "Staff" })),
             ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
             ("accounts group list", "", json!(null)),
             ("clients create", ADA, json!({ "owner": ADA })),

@@ -5,13 +5,12 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
-use postern_app::oidc::ApplicationFields;
 use postern_app::ui::decode_text;
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
-use postern_core::rules::gate::Member;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::apps::{AppsCommand, GroupsCommand};
 use crate::cli::examples;
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -21,6 +20,7 @@ pub enum Request {
     Invitations(InvitationsCommand),
     Tokens(TokensCommand),
     Apps(AppsCommand),
+    Groups(GroupsCommand),
     Audit(AuditCommand),
     Gate(GateCommand),
     Clients(ClientsCommand),
@@ -155,7 +155,7 @@ pub enum AccountsCommand {
     /// Emails invitations, which work even if sign-up is closed
     #[command(after_help = examples(&["accounts invite ada@example.org", "accounts invite --file staff.csv --group staff"]))]
     Invite(InviteArgs),
-    /// Manages the groups that gate rules can refer to
+    /// Adds accounts to groups, and removes them
     #[command(subcommand, arg_required_else_help = false)]
     #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
     Group(GroupCommand),
@@ -173,7 +173,7 @@ pub struct InviteArgs {
     /// A file with the column address, and optionally name, username, groups and language
     #[arg(long, value_name = "CSV", value_parser = read_text)]
     pub file: Option<Secret<String>>,
-    /// A group for the new accounts. Can be repeated
+    /// A group for the new accounts, which is created if necessary. Can be repeated
     #[arg(long = "group", value_name = "GROUP")]
     #[serde(default)]
     pub groups: Vec<GroupName>,
@@ -296,84 +296,6 @@ pub enum GateCommand {
         /// The URL of a page behind the gate
         url: String,
     },
-}
-
-#[derive(Debug, Subcommand, Serialize, Deserialize)]
-#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum AppsCommand {
-    /// Registers an application and prints its client id and secret
-    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
-    Add(Box<AddApp>),
-    /// Lists all applications
-    #[command(after_help = examples(&["apps list"]))]
-    List,
-    /// Removes an application, which ends its tokens
-    #[command(after_help = examples(&["apps remove Wiki"]))]
-    Remove {
-        /// The application's name or client id
-        #[arg(value_name = "APPLICATION")]
-        application: String,
-    },
-    /// Publishes new keys for ID tokens, which begin to sign after a day
-    #[command(after_help = examples(&["apps rotate-keys"]))]
-    RotateKeys {
-        /// Signs with the new keys at once and withdraws the others, for example after a leak. Some sign-ins may fail
-        #[arg(long)]
-        drop_old: bool,
-    },
-}
-
-#[derive(Debug, Args, Serialize, Deserialize)]
-pub struct AddApp {
-    /// The name that people see
-    pub name: String,
-    /// Where people return after signing in. Can be repeated
-    #[arg(long = "redirect-uri", value_name = "URI", required = true)]
-    pub redirect_uris: Vec<String>,
-    /// The minimum level: 1, 2 or 3
-    #[arg(long, value_name = "N", default_value_t = 2, value_parser = clap::value_parser!(u8).range(1..=3))]
-    pub level: u8,
-    /// Admits the members of this group. Can be repeated. Without --group and --who, every account is admitted
-    #[arg(long = "group", value_name = "GROUP")]
-    pub groups: Vec<GroupName>,
-    /// Admits this address or @domain. Can be repeated
-    #[arg(long, value_name = "ADDRESS")]
-    pub who: Vec<String>,
-    /// How recently a factor must have been verified, such as 10m
-    #[arg(long, value_name = "DURATION")]
-    pub fresh: Option<String>,
-    /// For a browser or native application: it gets no secret, and must use PKCE
-    #[arg(long)]
-    pub public: bool,
-    /// Where people may return after signing out. Can be repeated
-    #[arg(long = "post-logout-redirect-uri", value_name = "URI", help_heading = "Logout")]
-    pub post_logout_redirect_uris: Vec<String>,
-    /// Where the application is told that a session has ended
-    #[arg(long, value_name = "URI", help_heading = "Logout")]
-    pub backchannel_logout_uri: Option<String>,
-    /// The link in "My applications". Default: the origin of the first redirect URI
-    #[arg(long)]
-    pub url: Option<String>,
-    /// The signature of ID tokens: RS256 or ES256
-    #[arg(long, value_name = "NAME", default_value = "RS256")]
-    pub algorithm: String,
-}
-
-impl From<AddApp> for ApplicationFields {
-    fn from(app: AddApp) -> Self {
-        let groups = app.groups.into_iter().map(|group| Member::Group(group).to_string());
-        Self {
-            name: app.name,
-            redirect_uris: app.redirect_uris,
-            post_logout_redirect_uris: app.post_logout_redirect_uris,
-            backchannel_logout_uri: app.backchannel_logout_uri.unwrap_or_default(),
-            url: app.url.unwrap_or_default(),
-            level: app.level.to_string(),
-            fresh: app.fresh.unwrap_or_default(),
-            who: groups.chain(app.who).collect(),
-            algorithm: app.algorithm,
-        }
-    }
 }
 
 /// Reads an input file in the command's process, because the portal may not have access to it.

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountState, AccountSummary, AccountView, AdminTokenView, ApplicationCredentials, ApplicationView, Diagnosis,
-    FactorView, HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
+    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, FactorView, HardwareTokenView, Invitation,
+    IssuedRecoveryLink, Reason,
 };
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
@@ -20,7 +20,12 @@ pub fn json_line(value: &impl Serialize) -> String {
 }
 
 pub fn invitation(invitation: &Invitation) -> String {
-    format!("{} is invited until {}.\n", address(&invitation.address), invitation.until)
+    let created: String = invitation.created_groups.iter().map(created_group).collect();
+    format!("{created}{} is invited until {}.\n", address(&invitation.address), invitation.until)
+}
+
+pub fn created_group(name: &GroupName) -> String {
+    format!("The group {name} did not exist, and was created.\n")
 }
 
 pub fn invitations(invitations: &[Invitation]) -> String {
@@ -43,24 +48,6 @@ pub fn tokens(tokens: &[HardwareTokenView]) -> String {
     table(["SERIAL", "KIND", "ACCOUNT", "CONFIRMED"], tokens.iter().map(row))
 }
 
-pub fn applications(applications: &[ApplicationView]) -> String {
-    let row = |ApplicationView { client_id, fields, .. }: &ApplicationView| {
-        let who = if fields.who.is_empty() { "everybody".to_owned() } else { list(&fields.who) };
-        [sanitize(&fields.name), client_id.clone(), fields.level.clone(), sanitize(&who), list(&fields.redirect_uris)]
-    };
-    table(["NAME", "CLIENT ID", "LEVEL", "WHO", "REDIRECT URIS"], applications.iter().map(row))
-}
-
-pub fn application_credentials(
-    ApplicationCredentials { issuer, client_id, client_secret }: &ApplicationCredentials,
-) -> String {
-    let secret = match client_secret {
-        Some(secret) => format!("client_secret:  {}\nStore the secret now. It cannot be shown again.", secret.expose()),
-        None => "The application has no secret, and must use PKCE.".to_owned(),
-    };
-    format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n")
-}
-
 pub fn verification(Verification { events, pending, problems, heads }: &Verification) -> String {
     let heads = heads.iter().map(|head| [head.chain.clone(), head.sequence.to_string(), head.hash.clone()]);
     let verdict = if problems.is_empty() { "the audit log is intact" } else { "the audit log was modified" };
@@ -74,7 +61,7 @@ pub fn lines(lines: impl IntoIterator<Item = impl AsRef<str>>) -> String {
     lines.into_iter().map(|line| sanitize(line.as_ref()) + "\n").collect()
 }
 
-fn list(items: &[impl ToString]) -> String {
+pub fn list(items: &[impl ToString]) -> String {
     if items.is_empty() {
         "none".to_owned()
     } else {
@@ -175,7 +162,7 @@ pub fn clients(clients: &[ClientSummary]) -> String {
 }
 
 /// Formats rows as columns with equal widths.
-fn table<const COLUMNS: usize>(heading: [&str; COLUMNS], rows: impl Iterator<Item = [String; COLUMNS]>) -> String {
+pub fn table<const COLUMNS: usize>(heading: [&str; COLUMNS], rows: impl Iterator<Item = [String; COLUMNS]>) -> String {
     let rows: Vec<_> = std::iter::once(heading.map(str::to_owned)).chain(rows).collect();
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: [usize; COLUMNS] = std::array::from_fn(width);

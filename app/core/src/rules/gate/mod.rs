@@ -6,6 +6,8 @@ mod target;
 
 use std::fmt;
 
+use serde::{Deserialize, Serialize};
+
 pub use path::{InvalidPrefix, PathPrefix};
 pub use requirement::{InvalidMember, MAX_MAILBOX_PROOF_AGE, Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};
@@ -13,7 +15,7 @@ pub use target::{InvalidTarget, Target};
 use path::CanonicalPath;
 
 /// The access rules in configuration order. The first match wins.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rules(Vec<Rule>);
 
 /// A rule: the requests that it matches, and who may send them.
@@ -39,7 +41,7 @@ pub enum Access {
 }
 
 /// An exact host name or a subdomain wildcard.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum HostPattern {
     /// `wiki.example.org`
     Exact(String),
@@ -79,7 +81,8 @@ impl HostPattern {
         }
     }
 
-    fn covers_all_of(&self, other: &Self) -> bool {
+    /// Returns whether the pattern covers every host that `other` does.
+    pub fn covers_all_of(&self, other: &Self) -> bool {
         match other {
             Self::Exact(name) => self.covers(name),
             Self::Wildcard(domain) => {
@@ -109,7 +112,7 @@ fn is_subdomain(host: &str, domain: &str) -> bool {
 }
 
 /// An upper-case HTTP method (RFC 9110 §9.1).
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Method(String);
 
 /// Error returned when parsing an HTTP method fails.
@@ -148,6 +151,12 @@ impl Method {
     }
 }
 
+impl fmt::Display for Method {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
 /// The reason a request matched no rule and is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unmatched {
@@ -166,6 +175,11 @@ impl Rules {
     /// Returns the rules in their order.
     pub fn iter(&self) -> impl Iterator<Item = &Rule> {
         self.0.iter()
+    }
+
+    /// Returns whether a rule names a host, given in lower case, or has a wildcard that covers it.
+    pub fn covers(&self, host: &str) -> bool {
+        self.0.iter().flat_map(|rule| &rule.hosts).any(|pattern| pattern.covers(host))
     }
 
     /// Returns all requirements that the request must meet. The list is empty for public requests.
@@ -221,7 +235,7 @@ impl Rule {
             return false;
         };
         let is_covered = |it: &Requirement| {
-            it.members.is_empty() || (!next.members.is_empty() && next.members.iter().all(|m| it.members.contains(m)))
+            it.members.contains(&Member::Everyone) || next.members.iter().all(|member| it.members.contains(member))
         };
         if first.alternatives().any(is_covered) {
             return false;

@@ -6,13 +6,14 @@
 use std::borrow::Cow;
 
 use percent_encoding::percent_decode_str;
+use serde::{Deserialize, Serialize};
 
 /// Path delimiters, followed by the Unicode compatibility forms of those delimiters and of `.`.
 const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}\
                           \u{fe6a}\u{ff05}\u{37e}\u{fe54}\u{ff1b}\u{fe56}\u{ff1f}\u{fe5f}\u{ff03}";
 
 /// A path prefix that matches whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PathPrefix(Vec<String>);
 
 /// Error returned when the input is not a literal, canonical path.
@@ -33,6 +34,9 @@ impl std::fmt::Display for PathPrefix {
 }
 
 impl PathPrefix {
+    /// The prefix `/`.
+    pub const ROOT: Self = Self(Vec::new());
+
     /// Parses a path such as `/admin`. A slash at its end makes no difference.
     ///
     /// # Errors
@@ -50,6 +54,11 @@ impl PathPrefix {
     /// Returns whether `self` is a prefix of `other`.
     pub fn covers_all_of(&self, other: &Self) -> bool {
         other.0.starts_with(&self.0)
+    }
+
+    /// Returns whether the prefix is `/`, which covers every path.
+    pub const fn is_root(&self) -> bool {
+        self.0.is_empty()
     }
 
     /// Returns the number of segments.

@@ -1,4 +1,4 @@
-//! Access requirements of gate rules and OpenID Connect applications.
+//! What an application requires of a session, whatever its connection.
 
 use std::fmt;
 use std::str::FromStr;
@@ -14,31 +14,34 @@ use crate::rules::step_up;
 /// How long a verified mailbox counts as membership of its domain. A leaver may keep a passkey, but loses the mailbox.
 pub const MAX_MAILBOX_PROOF_AGE: Duration = Duration::from_hours(90 * 24);
 
-/// The conditions that a session must meet for access.
+/// The conditions that a session must meet for access. `G` identifies a group: rules are evaluated with names, and
+/// stored with ids.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Requirement {
+pub struct Requirement<G = GroupName> {
     /// The minimum level: 1 to 3.
     pub level: u8,
     /// How recently the user must have verified a factor of that level. `None` means no limit.
     pub max_age: Option<Duration>,
-    /// The allowed accounts. Empty allows every account.
-    pub members: Vec<Member>,
+    /// The allowed accounts. Empty allows nobody.
+    pub members: Vec<Member<G>>,
     /// The requirement for accounts that are not among the `members`. `None` denies them.
     pub otherwise: Option<Box<Self>>,
 }
 
 /// An entry in a rule's list of allowed accounts.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Member {
+pub enum Member<G = GroupName> {
+    /// Every account.
+    Everyone,
     /// An email address or a whole email domain.
     Listed(AllowListEntry),
     /// All accounts of a group.
-    Group(GroupName),
+    Group(G),
 }
 
 /// Error returned when parsing a [`Member`] fails.
 #[derive(Clone, Copy, Debug, thiserror::Error)]
-#[error("expected an email address, @domain or group:name")]
+#[error("expected an email address, @domain, group:name or everyone")]
 pub struct InvalidMember;
 
 impl FromStr for Member {
@@ -47,6 +50,7 @@ impl FromStr for Member {
     fn from_str(text: &str) -> Result<Self, InvalidMember> {
         let member = match text.strip_prefix("group:") {
             Some(name) => name.parse().ok().map(Self::Group),
+            None if text == "everyone" => Some(Self::Everyone),
             None if text.contains('@') => AllowListEntry::parse(text).ok().map(Self::Listed),
             None => None,
         };
@@ -57,6 +61,7 @@ impl FromStr for Member {
 impl fmt::Display for Member {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Everyone => f.write_str("everyone"),
             Self::Listed(AllowListEntry::Address(address)) => f.write_str(address),
             Self::Listed(AllowListEntry::Domain(domain)) => write!(f, "@{domain}"),
             Self::Group(name) => write!(f, "group:{name}"),
@@ -64,14 +69,27 @@ impl fmt::Display for Member {
     }
 }
 
-impl Member {
-    /// Returns the name, if this is a group.
-    pub const fn group(&self) -> Option<&GroupName> {
-        if let Self::Group(name) = self { Some(name) } else { None }
+impl<G> Member<G> {
+    /// Returns the group, if this is one.
+    pub const fn group(&self) -> Option<&G> {
+        if let Self::Group(group) = self { Some(group) } else { None }
     }
 
+    /// Identifies the groups of a list in another way. Those for which `convert` returns `None` are left out.
+    pub fn map_groups<H>(members: &[Self], convert: &impl Fn(&G) -> Option<H>) -> Vec<Member<H>> {
+        let map = |member: &Self| match member {
+            Self::Everyone => Some(Member::Everyone),
+            Self::Listed(entry) => Some(Member::Listed(entry.clone())),
+            Self::Group(group) => convert(group).map(Member::Group),
+        };
+        members.iter().filter_map(map).collect()
+    }
+}
+
+impl Member {
     fn includes(&self, address: &str, groups: &[GroupName]) -> bool {
         match self {
+            Self::Everyone => true,
             Self::Listed(entry) => entry.matches(address),
             Self::Group(name) => groups.contains(name),
         }
@@ -109,32 +127,52 @@ pub enum Shortfall {
     Fresh(FactorStrength),
 }
 
-impl Requirement {
-    /// Returns a requirement that every account with this level meets.
-    pub const fn level(level: u8) -> Self {
-        Self { level, max_age: None, members: Vec::new(), otherwise: None }
-    }
-
+impl<G> Requirement<G> {
     /// Returns this requirement, followed by those for other accounts.
     pub fn alternatives(&self) -> impl Iterator<Item = &Self> {
         std::iter::successors(Some(self), |requirement| requirement.otherwise.as_deref())
     }
 
+    /// Returns the groups that the alternatives name.
+    pub fn groups(&self) -> impl Iterator<Item = &G> {
+        self.alternatives().flat_map(|it| &it.members).filter_map(Member::group)
+    }
+
+    /// Like [`Member::map_groups`].
+    pub fn map_groups<H>(&self, convert: &impl Fn(&G) -> Option<H>) -> Requirement<H> {
+        Requirement {
+            level: self.level,
+            max_age: self.max_age,
+            members: Member::map_groups(&self.members, convert),
+            otherwise: self.otherwise.as_ref().map(|otherwise| Box::new(otherwise.map_groups(convert))),
+        }
+    }
+}
+
+impl Requirement {
+    /// The requirement that no account meets.
+    pub const NOBODY: Self = Self { level: 1, max_age: None, members: Vec::new(), otherwise: None };
+
+    /// Returns a requirement that every account with this level meets.
+    pub fn level(level: u8) -> Self {
+        Self { level, max_age: None, members: vec![Member::Everyone], otherwise: None }
+    }
+
     /// Returns whether level 3 is asked of accounts that no operator had to put into a group. Where people sign up by
     /// themselves, a mailbox is then enough to create such an account and add a key to it.
     pub fn has_level_3_without_groups(&self) -> bool {
-        let is_by_group =
-            |it: &Self| !it.members.is_empty() && it.members.iter().all(|member| member.group().is_some());
+        let is_by_group = |it: &Self| it.members.iter().all(|member| member.group().is_some());
         self.alternatives().any(|it| it.level == FactorStrength::Key.level() && !is_by_group(it))
     }
 
     /// Returns the first of the [`alternatives`](Self::alternatives) that lists the account.
     pub fn for_account(&self, address: &EmailAddress, groups: &[GroupName]) -> Option<&Self> {
-        self.alternatives().find(|it| it.members.is_empty() || it.matches(address, groups).next().is_some())
+        self.alternatives().find(|it| it.matches(address, groups).next().is_some())
     }
 
     fn matches(&self, address: &EmailAddress, groups: &[GroupName]) -> impl Iterator<Item = &Member> {
-        let address = if self.members.is_empty() { String::new() } else { address.normalized() };
+        let is_listed = |member: &Member| matches!(member, Member::Listed(_));
+        let address = if self.members.iter().any(is_listed) { address.normalized() } else { String::new() };
         self.members.iter().filter(move |member| member.includes(&address, groups))
     }
 
@@ -151,7 +189,6 @@ impl Requirement {
         // Applications trust the address, whatever the rule admits the account by.
         let mailbox_verified_at = session.mailbox_verified_at.ok_or(Shortfall::Mailbox)?;
         if now > mailbox_verified_at + MAX_MAILBOX_PROOF_AGE
-            && !rule.members.is_empty()
             && rule.matches(session.address, session.groups).all(is_domain)
         {
             return Err(Shortfall::Mailbox);

@@ -8,11 +8,12 @@ use self::factors::{Factors, RecoveryCodes, SuspendedFactors, advice};
 use super::activity::describe_event;
 use super::flash::{AccountOutcome, flash_note};
 use crate::account::service::Accounts;
+use crate::applications::ApplicationVerdict;
 use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
-use crate::gate::{ApplicationVerdict, Gate};
+use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::{SLOT, event_source};
-use crate::oidc::{Device, Provider};
+use crate::oidc::Device;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::{enrolment_cards, last_verified_at, return_application, session_view};
@@ -108,8 +109,7 @@ async fn load_page() -> UiResult {
     let events = accounts.activity.list(state.session.user, state.now).await?;
     let catalog = catalog();
     let gate = expect_context::<Gate>();
-    let applications =
-        [gate.applications(state.user()), expect_context::<Provider>().applications(state.user()).await?];
+    let applications = accounts.applications(&state).await?;
     let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
@@ -121,7 +121,7 @@ async fn load_page() -> UiResult {
         address: state.account_address()?.to_string(),
         user_name: account.user_name.to_string(),
         display_name: account.display_name.clone(),
-        applications: applications.into_iter().flatten().filter(|it| it.access.is_entitled()).collect(),
+        applications,
         tokens,
         may_change_address: may(AccountAction::ChangeAddress),
         may_delete: may(AccountAction::Delete),
@@ -271,8 +271,11 @@ fn Section(
 
 /// Links to the applications that the account may open.
 fn applications(applications: Vec<ApplicationVerdict>) -> Option<AnyView> {
-    let link = |ApplicationVerdict { name, url, .. }| {
-        view! { <li><a class="method" href=url><span class="method-words"><span class="method-name">{name}</span></span></a></li> }
+    let link = |ApplicationVerdict { name, url, needs_factor_by, .. }| {
+        let deadline = needs_factor_by.and_then(|at| at.parse().ok()).map(|at| {
+            view! { <span class="method-small">{embed_date(&t!("account-application-needs-factor", time = SLOT), at)}</span> }
+        });
+        view! { <li><a class="method" href=url><span class="method-words"><span class="method-name">{name}</span>{deadline}</span></a></li> }
     };
     let links: Vec<_> = applications.into_iter().map(link).collect();
     (!links.is_empty()).then(|| {

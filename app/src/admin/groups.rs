@@ -1,0 +1,293 @@
+//! Creating, renaming and deleting groups, and changing their members.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::Arc;
+
+use postern_core::engine::Transaction;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Group, GroupId, GroupName};
+use postern_core::rules::gate::{Requirement, Rule};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::error::{AdminRefusal, MAX_GROUPS, Result};
+use super::service::{AccountRef, AdminService, account_mut};
+use crate::applications::{Application, Catalog, Groups, InvalidField, checked_description};
+use crate::audit::Action;
+use crate::import::quoted;
+
+/// The maximum number of groups of one account. Forward auth sends them all in one header.
+pub(super) const MAX_MEMBERSHIPS: usize = 32;
+
+/// A group.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[schema(as = Group)]
+pub struct GroupView {
+    /// The id, which never changes.
+    pub id: String,
+    /// The name, as applications get it.
+    pub name: String,
+    /// What the group is for.
+    pub description: Option<String>,
+    /// The number of accounts in the group, including invited and disabled ones.
+    pub members: usize,
+    /// The names of the applications that admit the group.
+    pub applications: Vec<String>,
+}
+
+/// The settings of a group. In a change, a member that is missing or null stays as it is.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = GroupSettings)]
+pub struct GroupFields {
+    /// Up to 32 letters, digits, dots, dashes and underscores. Applications see it, so a new one may need a change there.
+    #[schema(example = "staff")]
+    pub name: Option<String>,
+    /// Up to 200 characters. An empty one removes it.
+    #[schema(example = "All employees")]
+    pub description: Option<String>,
+}
+
+impl GroupFields {
+    fn name(&self) -> Result<Option<GroupName>, AdminRefusal> {
+        let parse = |name: &str| name.trim().parse().map_err(|_| AdminRefusal::InvalidGroup(quoted(name)));
+        self.name.as_deref().map(parse).transpose()
+    }
+
+    /// Returns the description, or `current` if none is given.
+    fn description(&self, current: Option<String>) -> Result<Option<String>, AdminRefusal> {
+        match self.description.as_deref().map(str::trim) {
+            None => Ok(current),
+            Some("") => Ok(None),
+            Some(text) => {
+                checked_description(text).map(Some).ok_or(AdminRefusal::InvalidApplication(InvalidField::Description))
+            }
+        }
+    }
+}
+
+/// The groups that a transaction gives to an account.
+pub(super) struct StagedGroups {
+    /// Sorted.
+    pub ids: Vec<GroupId>,
+    /// Those that the transaction creates.
+    pub created: Vec<GroupName>,
+    /// All groups, as they are after the commit.
+    pub all: Arc<Groups>,
+}
+
+impl AdminService {
+    /// Returns all groups, ordered by name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts.
+    pub async fn groups(&self) -> Result<Vec<GroupView>> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        self.group_views(&catalog, catalog.groups().iter().collect()).await
+    }
+
+    /// Creates a group without members.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, a field is invalid, or the name is taken.
+    pub async fn create_group(&self, fields: &GroupFields) -> Result<GroupView> {
+        self.require(ManageAccounts)?;
+        let name = fields.name()?.ok_or_else(|| AdminRefusal::invalid("name"))?;
+        let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
+        let mut tx = self.backend.begin();
+        loop {
+            self.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            self.stage_new_group(&mut tx, catalog.groups(), &group)?;
+            if tx.commit().await? {
+                return Ok(view(&group, 0, &applications_by_group(&catalog)));
+            }
+        }
+    }
+
+    /// Renames a group, or changes its description. Members and stored applications keep it.
+    ///
+    /// # Errors
+    /// Fails as [`Self::create_group`] does, if there is no such group, or if a file has the old or the new name.
+    pub async fn change_group(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
+        self.require(ManageAccounts)?;
+        let mut tx = self.backend.begin();
+        loop {
+            self.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let current = find_group(catalog.groups(), group)?;
+            let name = fields.name()?.unwrap_or_else(|| current.name.clone());
+            // A file still matches a name whose case has changed.
+            if name != current.name {
+                check_available(catalog.groups(), &name)?;
+                check_not_in_file(&catalog, &current.name)?;
+                check_not_in_file(&catalog, &name)?;
+            }
+            let is_renamed = name.as_str() != current.name.as_str();
+            let detail = if is_renamed { format!("{} to {name}", current.name) } else { name.to_string() };
+            let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
+            let before = self.group_view(&catalog, current).await?;
+            self.registry.put_group(&mut tx, &changed)?;
+            self.audit.stage(&mut tx, self.event(Action::GroupChanged).detail(detail))?;
+            if tx.commit().await? {
+                return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
+            }
+        }
+    }
+
+    /// Deletes a group, which takes it from all its members. Returns what it was.
+    ///
+    /// # Errors
+    /// Fails if the operator may not manage accounts, there is no such group, or an application uses it.
+    pub async fn delete_group(&self, group: &GroupName) -> Result<GroupView> {
+        self.require(ManageAccounts)?;
+        let mut tx = self.backend.begin();
+        loop {
+            self.authorise_again(&mut tx).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let group = find_group(catalog.groups(), group)?;
+            let view = self.group_view(&catalog, group).await?;
+            check_not_in_file(&catalog, &group.name)?;
+            if !view.applications.is_empty() {
+                return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
+            }
+            self.registry.delete_group(&mut tx, group.id)?;
+            self.audit.stage(&mut tx, self.event(Action::GroupDeleted).detail(&group.name))?;
+            if tx.commit().await? {
+                return Ok(view);
+            }
+        }
+    }
+
+    /// Adds an account to a group. Returns whether that has created the group, which the caller must announce.
+    ///
+    /// # Errors
+    /// See [`Self::apply`].
+    pub async fn add_to_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
+        self.set_membership(account, group, Membership::JoinOrCreate).await
+    }
+
+    /// Removes an account from a group.
+    ///
+    /// # Errors
+    /// See [`Self::apply`].
+    pub async fn remove_from_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<()> {
+        self.set_membership(account, group, Membership::Leave).await.map(drop)
+    }
+
+    pub(super) async fn add_to_existing_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<()> {
+        self.set_membership(account, group, Membership::Join).await.map(drop)
+    }
+
+    async fn set_membership(&self, account: AccountRef<'_>, name: &GroupName, change: Membership) -> Result<bool> {
+        let id = self.find_target(ManageAccounts, account).await?.id;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, std::slice::from_ref(name)).await?;
+            if !created.is_empty() && change != Membership::JoinOrCreate {
+                return Err(AdminRefusal::NoGroup(name.clone()).into());
+            }
+            let group = find_group(&all, name)?;
+            let ids = &mut account_mut(&mut edit.user)?.groups;
+            ids.retain(|id| *id != group.id && all.name(*id).is_some());
+            if change != Membership::Leave {
+                if ids.len() >= MAX_MEMBERSHIPS {
+                    return Err(AdminRefusal::TooMany.into());
+                }
+                ids.push(group.id);
+                ids.sort();
+            }
+            let action = if change == Membership::Leave { Action::GroupLeft } else { Action::GroupJoined };
+            self.save(&mut tx, edit, self.event(action).detail(&group.name).into()).await?;
+            if tx.commit().await? {
+                return Ok(!created.is_empty());
+            }
+        }
+    }
+
+    /// Looks up the groups of these names, and creates those that do not exist in the transaction.
+    pub(super) async fn stage_groups(&self, tx: &mut Transaction<'_>, names: &[GroupName]) -> Result<StagedGroups> {
+        let all = Arc::clone(self.registry.read(tx).await?.groups());
+        let mut staged = StagedGroups { ids: Vec::new(), created: Vec::new(), all };
+        for name in names {
+            if let Some(group) = staged.all.find(name) {
+                staged.ids.push(group.id);
+                continue;
+            }
+            let group = Group { id: self.backend.entropy.id(), name: name.clone(), description: None };
+            self.stage_new_group(tx, &staged.all, &group)?;
+            staged.ids.push(group.id);
+            staged.created.push(name.clone());
+            Arc::make_mut(&mut staged.all).insert(group);
+        }
+        staged.ids.sort();
+        staged.ids.dedup();
+        Ok(staged)
+    }
+
+    fn stage_new_group(&self, tx: &mut Transaction<'_>, others: &Groups, group: &Group) -> Result<()> {
+        check_available(others, &group.name)?;
+        if others.count() >= MAX_GROUPS {
+            return Err(AdminRefusal::TooManyGroups.into());
+        }
+        self.registry.put_group(tx, group)?;
+        Ok(self.audit.stage(tx, self.event(Action::GroupCreated).detail(&group.name))?)
+    }
+
+    async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
+        Ok(self.group_views(catalog, vec![group]).await?.remove(0))
+    }
+
+    async fn group_views(&self, catalog: &Catalog, groups: Vec<&Group>) -> Result<Vec<GroupView>> {
+        let mut members = HashMap::<GroupId, usize>::new();
+        self.people.for_each(|_, row| row.groups.iter().for_each(|id| *members.entry(*id).or_default() += 1)).await?;
+        let applications = applications_by_group(catalog);
+        let view = |group: &Group| view(group, members.get(&group.id).copied().unwrap_or_default(), &applications);
+        Ok(groups.into_iter().map(view).collect())
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Membership {
+    Join,
+    JoinOrCreate,
+    Leave,
+}
+
+fn view(group: &Group, members: usize, applications: &BTreeMap<GroupName, Vec<&Application>>) -> GroupView {
+    GroupView {
+        id: group.id.to_string(),
+        name: group.name.to_string(),
+        description: group.description.clone(),
+        members,
+        applications: applications.get(&group.name).into_iter().flatten().map(|it| it.name.clone()).collect(),
+    }
+}
+
+fn applications_by_group(catalog: &Catalog) -> BTreeMap<GroupName, Vec<&Application>> {
+    let mut applications = BTreeMap::<GroupName, Vec<&Application>>::new();
+    for application in catalog.applications() {
+        for group in application.groups() {
+            applications.entry(group).or_default().push(application);
+        }
+    }
+    applications
+}
+
+fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, AdminRefusal> {
+    groups.find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))
+}
+
+fn check_available(groups: &Groups, name: &GroupName) -> Result<(), AdminRefusal> {
+    groups.find(name).map_or(Ok(()), |other| Err(AdminRefusal::GroupNameTaken(other.name.clone())))
+}
+
+/// Files name groups, so a change of name would change whom they admit.
+fn check_not_in_file(catalog: &Catalog, name: &GroupName) -> Result<(), AdminRefusal> {
+    let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement);
+    let in_apps = catalog.declarations().applications.iter().map(|application| &application.requirement);
+    let is_named = in_rules.chain(in_apps).flat_map(Requirement::groups).any(|group| group == name);
+    if is_named { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
+}

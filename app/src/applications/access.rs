@@ -1,0 +1,246 @@
+//! Decides whether an account may open an application. Sessions, app passwords, tokens, explanations and previews all
+//! go through [`Principal::check`].
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::email_code;
+use postern_core::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp, User};
+use postern_core::rules::gate::{Method, Requirement, SessionProofs, Shortfall, Target};
+use postern_core::rules::level::Level;
+use serde::{Deserialize, Serialize};
+
+use super::application::{Application, Connection};
+use super::catalog::Catalog;
+use super::groups::Groups;
+use crate::backend::Settings;
+use crate::users::address_of;
+use crate::users::records::{PersonRow, Standing};
+
+/// What access rules know about an account.
+#[derive(Clone, Debug)]
+pub struct Principal {
+    pub address: EmailAddress,
+    /// Sorted.
+    pub groups: Vec<GroupName>,
+    is_disabled: bool,
+    /// When the account last verified an email code. `None` if its address has not been proved.
+    mailbox_verified_at: Option<Timestamp>,
+    has_second_factor: bool,
+    /// The level that the account needs for anything, because it has a second factor or the portal requires one.
+    pub(crate) minimum_level: u8,
+    /// The level of its strongest usable factor.
+    pub(crate) reachable_level: u8,
+}
+
+impl Principal {
+    /// Returns `None` unless the user is an account.
+    ///
+    /// # Errors
+    /// Fails if its address is unreadable.
+    pub fn of(user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
+        let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
+        let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
+        let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
+        let has_second_factor = assurance::requires_second_factor(user);
+        Ok(Some(Self {
+            address,
+            groups: groups.names(&account.groups),
+            is_disabled: user.is_disabled(),
+            mailbox_verified_at: email.and_then(|email| email.last_used_at),
+            has_second_factor,
+            minimum_level: minimum_level(has_second_factor, settings),
+            reachable_level: usable.map(assurance::strength).max().unwrap_or_default().level(),
+        }))
+    }
+
+    /// Returns the account of a row in the list of people, as if it had just proved its address. For previews only.
+    pub(crate) fn of_row(row: &PersonRow, groups: &Groups, settings: &Settings, now: Timestamp) -> Option<Self> {
+        let strongest = match row.standing {
+            Standing::WithKey => FactorStrength::Key,
+            Standing::WithCode => FactorStrength::Code,
+            Standing::NotEnrolled | Standing::Invited | Standing::Disabled => FactorStrength::Mail,
+        };
+        let has_second_factor = strongest > FactorStrength::Mail;
+        Some(Self {
+            address: row.addresses.first()?.parse().ok()?,
+            groups: groups.names(&row.groups),
+            is_disabled: row.standing == Standing::Disabled,
+            mailbox_verified_at: Some(now),
+            has_second_factor,
+            minimum_level: minimum_level(has_second_factor, settings),
+            reachable_level: strongest.level(),
+        })
+    }
+
+    /// Checks the account, which was authenticated with this level and these proofs.
+    ///
+    /// # Errors
+    /// Returns the first condition that is not met.
+    pub fn check(
+        &self,
+        requirement: &Requirement,
+        level: Level,
+        proofs: &[Proof],
+        now: Timestamp,
+    ) -> Result<(), Shortfall> {
+        if self.is_disabled {
+            return Err(Shortfall::Account);
+        }
+        let session = SessionProofs {
+            address: &self.address,
+            groups: &self.groups,
+            mailbox_verified_at: self.mailbox_verified_at,
+            has_second_factor: self.has_second_factor,
+            level,
+            proofs,
+        };
+        requirement.check(&session, now)
+    }
+
+    /// Says whether the account meets a requirement if it signs in with its strongest factor.
+    pub fn explain(&self, requirement: &Requirement, now: Timestamp) -> AccessVerdict {
+        if self.is_disabled {
+            return AccessVerdict::Disabled;
+        }
+        let Some(rule) = requirement.for_account(&self.address, &self.groups) else {
+            return AccessVerdict::NotListed { groups: requirement.groups().map(ToString::to_string).collect() };
+        };
+        // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
+        let level = rule.level.max(self.minimum_level);
+        let rule = Requirement { level, max_age: None, members: rule.members.clone(), otherwise: None };
+        match self.check(&rule, Level::for_app_password(self.reachable_level), &[], now) {
+            Ok(()) => AccessVerdict::Allowed { level },
+            Err(Shortfall::Mailbox) => AccessVerdict::MailboxNotVerified,
+            Err(_) => AccessVerdict::LevelTooLow { level, reachable: self.reachable_level },
+        }
+    }
+
+    /// Returns the worst verdict for the requirements of one request. Without any, the request is public.
+    pub(crate) fn explain_all<'r>(
+        &self,
+        requirements: impl IntoIterator<Item = &'r Requirement>,
+        now: Timestamp,
+    ) -> AccessVerdict {
+        let verdicts = requirements.into_iter().map(|requirement| self.explain(requirement, now));
+        verdicts.min_by_key(|verdict| (verdict.is_entitled(), verdict.is_allowed())).unwrap_or(AccessVerdict::Public)
+    }
+}
+
+const fn minimum_level(has_second_factor: bool, settings: &Settings) -> u8 {
+    if has_second_factor || settings.require_second_factor { 2 } else { 1 }
+}
+
+/// Whether an account can open a URL, if it signs in with its strongest factor.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "verdict", rename_all = "kebab-case")]
+pub enum AccessVerdict {
+    /// Anybody can.
+    Public,
+    /// The account can, in a session of this level.
+    Allowed { level: u8 },
+    /// No rule covers the URL.
+    NoRule,
+    /// The account is disabled.
+    Disabled,
+    /// The rule does not list the account. It would with one of these groups.
+    NotListed { groups: Vec<String> },
+    /// The rule needs a level that the account's factors do not reach.
+    LevelTooLow { level: u8, reachable: u8 },
+    /// The account has not proved its address, or the rule lists its email domain and no email code was verified for 90
+    /// days. The gate asks for one.
+    MailboxNotVerified,
+}
+
+impl AccessVerdict {
+    pub const fn is_allowed(&self) -> bool {
+        matches!(self, Self::Public | Self::Allowed { .. })
+    }
+
+    /// Explains the verdict in the current language.
+    pub fn describe(&self) -> String {
+        match self {
+            Self::Public => t!("access-public"),
+            Self::Allowed { level } => t!("access-allowed", level = level),
+            Self::NoRule => t!("access-no-rule"),
+            Self::Disabled => t!("access-disabled"),
+            Self::NotListed { groups } if groups.is_empty() => t!("access-not-listed"),
+            Self::NotListed { groups } => t!("access-not-in-group", groups = groups.join(", ")),
+            Self::LevelTooLow { level, reachable } => t!("access-level-too-low", level = level, reachable = reachable),
+            Self::MailboxNotVerified => t!("access-mailbox"),
+        }
+    }
+
+    /// Returns whether the account is meant to have access, even if it needs another factor first.
+    pub const fn is_entitled(&self) -> bool {
+        !matches!(self, Self::NoRule | Self::Disabled | Self::NotListed { .. })
+    }
+}
+
+/// An application, and whether an account can open it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ApplicationVerdict {
+    /// The name to show, such as `Wiki` or `wiki.example.org`.
+    pub name: String,
+    /// The URL at which it starts.
+    pub url: String,
+    /// The verdict for that URL.
+    pub access: AccessVerdict,
+    /// When a stricter level starts for which the account has no factor yet (RFC 3339).
+    pub needs_factor_by: Option<String>,
+}
+
+impl Catalog {
+    /// Evaluates the rules for a `GET` request through the gate.
+    pub(crate) fn explain_url(&self, principal: &Principal, target: &Target, now: Timestamp) -> AccessVerdict {
+        match self.requirements(target, &Method::get()) {
+            Ok(Some((requirements, _))) => principal.explain_all(requirements, now),
+            Ok(None) => AccessVerdict::Public,
+            Err(_) => AccessVerdict::NoRule,
+        }
+    }
+
+    /// Returns the applications that have a start page and restrict access, with the verdict for an account.
+    pub fn verdicts(&self, principal: &Principal, now: Timestamp) -> Vec<ApplicationVerdict> {
+        let verdict = |application: &Application| {
+            let (url, access) = self.explain_start(application, principal, now)?;
+            let is_out_of_reach = |level| access.is_allowed() && principal.reachable_level < level;
+            let upcoming = application.upcoming_level.filter(|upcoming| is_out_of_reach(upcoming.level));
+            Some(ApplicationVerdict {
+                name: application.name.clone(),
+                url: application.url.clone().or(url)?,
+                needs_factor_by: upcoming.map(|upcoming| upcoming.from.rfc3339()),
+                access,
+            })
+        };
+        self.applications().filter_map(verdict).collect()
+    }
+
+    /// Returns where an account would begin in an application, and the verdict for that. Behind a proxy, this is the
+    /// first host's shortest path that the account is entitled to.
+    fn explain_start(
+        &self,
+        application: &Application,
+        principal: &Principal,
+        now: Timestamp,
+    ) -> Option<(Option<String>, AccessVerdict)> {
+        let proxy = match &application.connection {
+            Connection::OpenId(openid) => {
+                return Some((openid.origin(), principal.explain(&application.requirement, now)));
+            }
+            Connection::ReverseProxy(proxy) => proxy,
+        };
+        let urls = proxy.urls().into_iter().filter(|url| proxy.hosts.first().is_some_and(|it| it.name() == url.host()));
+        let mut verdicts: Vec<_> = urls.map(|url| (url.to_string(), self.explain_url(principal, &url, now))).collect();
+        if verdicts.iter().all(|(_, verdict)| matches!(verdict, AccessVerdict::Public | AccessVerdict::NoRule))
+            && application.requirements().iter().all(|requirement| requirement.members.is_empty())
+        {
+            return None;
+        }
+        // A public path such as `/assets` does not make the application one of the account's own.
+        verdicts.retain(|(url, verdict)| *verdict != AccessVerdict::Public || url.ends_with('/'));
+        let rank = |(url, verdict): &(String, AccessVerdict)| {
+            (!verdict.is_entitled(), *verdict == AccessVerdict::NoRule, url.len())
+        };
+        verdicts.into_iter().min_by_key(rank).map(|(url, verdict)| (Some(url), verdict))
+    }
+}

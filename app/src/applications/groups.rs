@@ -1,0 +1,44 @@
+//! All groups, by id and by name.
+
+use std::collections::{BTreeMap, HashMap};
+
+use postern_core::model::{Group, GroupId, GroupName};
+
+#[derive(Clone, Debug, Default)]
+pub struct Groups {
+    by_id: HashMap<GroupId, Group>,
+    by_name: BTreeMap<GroupName, GroupId>,
+}
+
+impl Groups {
+    pub(crate) fn insert(&mut self, group: Group) {
+        self.by_name.insert(group.name.clone(), group.id);
+        self.by_id.insert(group.id, group);
+    }
+
+    /// Returns the group that has this name, in any case.
+    pub fn find(&self, name: &GroupName) -> Option<&Group> {
+        self.by_id.get(self.by_name.get(name)?)
+    }
+
+    /// Returns `None` for a group that was deleted.
+    pub fn name(&self, id: GroupId) -> Option<&GroupName> {
+        self.by_id.get(&id).map(|group| &group.name)
+    }
+
+    /// Returns the sorted names of those groups that still exist.
+    pub fn names(&self, ids: &[GroupId]) -> Vec<GroupName> {
+        let mut names: Vec<GroupName> = ids.iter().filter_map(|id| self.name(*id).cloned()).collect();
+        names.sort();
+        names
+    }
+
+    /// Returns the groups in the order of their names.
+    pub fn iter(&self) -> impl Iterator<Item = &Group> {
+        self.by_name.values().filter_map(|id| self.by_id.get(id))
+    }
+
+    pub(crate) fn count(&self) -> usize {
+        self.by_id.len()
+    }
+}

@@ -1,0 +1,40 @@
+//! The scopes of OpenID Connect (Core §5.4 and §11).
+
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Scope {
+    OpenId,
+    Profile,
+    Email,
+    Groups,
+    OfflineAccess,
+}
+
+pub type Scopes = BTreeSet<Scope>;
+
+impl Scope {
+    pub const ALL: [Self; 5] = [Self::OpenId, Self::Profile, Self::Email, Self::Groups, Self::OfflineAccess];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::OpenId => "openid",
+            Self::Profile => "profile",
+            Self::Email => "email",
+            Self::Groups => "groups",
+            Self::OfflineAccess => "offline_access",
+        }
+    }
+
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|scope| scope.name() == name)
+    }
+
+    /// Parses a list of scopes. Unknown ones are ignored, and `openid` is implied.
+    pub(crate) fn parse_list(text: &str) -> Scopes {
+        let is_requested = |scope: &Self| *scope == Self::OpenId || text.split(' ').any(|name| name == scope.name());
+        Self::ALL.into_iter().filter(is_requested).collect()
+    }
+}

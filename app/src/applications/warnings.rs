@@ -1,0 +1,76 @@
+//! Settings of an application that are valid, but may not do what the operator means.
+
+use postern_core::model::GroupName;
+use postern_core::rules::gate::{Member, Requirement};
+use postern_core::rules::sign_up::SignUp;
+use serde::{Deserialize, Serialize};
+
+use super::application::{Application, Source};
+use super::catalog::{Catalog, HostProblem};
+use super::proxy::PathAccess;
+use crate::backend::Settings;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "warning", rename_all = "kebab-case")]
+pub enum Warning {
+    /// It admits every account, and anybody can create one.
+    AdmitsStrangers,
+    AdmitsNobody,
+    /// Self-service sign-up makes its level 3 no stronger than a mailbox.
+    Level3WithoutGroups,
+    AllowsHttp,
+    /// A file names a group that does not exist.
+    UnknownGroup {
+        group: GroupName,
+    },
+    /// A stored host admits nobody.
+    Host {
+        host: String,
+        problem: HostProblem,
+    },
+    /// The secret that was replaced still works.
+    PreviousSecret,
+}
+
+impl Warning {
+    /// Explains the warning in the current language.
+    pub fn describe(&self) -> String {
+        match self {
+            Self::AdmitsStrangers => t!("application-warning-strangers"),
+            Self::AdmitsNobody => t!("application-warning-nobody"),
+            Self::Level3WithoutGroups => t!("application-warning-level-3"),
+            Self::AllowsHttp => t!("application-warning-http"),
+            Self::UnknownGroup { group } => t!("application-warning-unknown-group", group = group.as_str()),
+            Self::Host { host, problem } => format!("{} {}", problem.describe(host), t!("application-warning-host")),
+            Self::PreviousSecret => t!("application-warning-previous-secret"),
+        }
+    }
+}
+
+impl Catalog {
+    /// Returns the warnings for an application, which need not be in the catalog yet.
+    pub fn warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {
+        if application.source == Source::Demo {
+            return Vec::new();
+        }
+        let requirements = application.requirements();
+        let mut members = requirements.iter().flat_map(|requirement| &requirement.members).peekable();
+        let mut paths = application.proxy().into_iter().flat_map(|proxy| &proxy.paths);
+        let admits_nobody = members.peek().is_none() && paths.all(|rule| rule.access != PathAccess::Public);
+        let admits_strangers = settings.sign_up == SignUp::Open && members.any(|it| *it == Member::Everyone);
+        let has_weak_level_3 =
+            settings.sign_up != SignUp::Closed && requirements.iter().any(Requirement::has_level_3_without_groups);
+        let openid = application.openid();
+        let mut warnings = Vec::new();
+        warnings.extend(admits_strangers.then_some(Warning::AdmitsStrangers));
+        warnings.extend(admits_nobody.then_some(Warning::AdmitsNobody));
+        warnings.extend(has_weak_level_3.then_some(Warning::Level3WithoutGroups));
+        warnings.extend(openid.filter(|it| it.allows_http).map(|_| Warning::AllowsHttp));
+        warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
+        let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
+        warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
+        let hosts = self.host_problems(application).into_iter();
+        warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
+        warnings
+    }
+}

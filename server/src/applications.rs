@@ -1,0 +1,51 @@
+//! Background tasks for applications and groups.
+
+use std::time::Duration;
+
+use postern_app::Services;
+use postern_app::applications::{Monitor, Registry, Warning};
+use postern_core::metrics::best_effort;
+use tokio::time::sleep;
+
+/// How often to look for changes that other processes have made. They must apply within 2 seconds.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How often the times of the last requests are stored.
+const REQUESTS_INTERVAL: Duration = Duration::from_mins(1);
+
+/// Keeps the catalog current, so that no request has to read it from the store.
+pub async fn follow_changes(registry: Registry) {
+    loop {
+        sleep(POLL_INTERVAL).await;
+        // The health check reports store errors.
+        if let Err(error) = registry.refresh().await {
+            tracing::debug!(%error, "cannot refresh the applications");
+        }
+    }
+}
+
+/// Lets other instances see when each application last reached this one.
+pub async fn store_requests(monitor: Monitor) {
+    loop {
+        sleep(REQUESTS_INTERVAL).await;
+        best_effort("last use", monitor.store_requests().await);
+    }
+}
+
+/// Audits what has changed in the configuration files since the last start, and logs their mistakes.
+pub async fn report_start(services: &Services) {
+    let registry = &services.applications;
+    best_effort("audit event", registry.audit_declarations(&registry.last_known()).await);
+    log_mistakes(services);
+}
+
+/// Logs the settings that keep people out. `postern doctor` lists the other warnings too.
+pub fn log_mistakes(services: &Services) {
+    let catalog = services.applications.last_known();
+    for application in catalog.applications() {
+        for warning in catalog.warnings(application, &services.backend.settings) {
+            if matches!(warning, Warning::UnknownGroup { .. } | Warning::Host { .. }) {
+                tracing::warn!(application = application.name, problem = warning.describe(), "check this application");
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+//! Formats applications and groups for a terminal.
+
+use postern_app::admin::{
+    AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
+    ConnectionKind, GroupView, RefusalView,
+};
+use postern_app::applications::{ApplicationFields, Source, Warning};
+
+use super::apps::{format_path_rule, format_seconds};
+use super::text::{lines, list, sanitize, table};
+
+pub fn applications(applications: &[ApplicationView]) -> String {
+    let row = |application: &ApplicationView| {
+        let ApplicationFields { hosts, redirect_uris, .. } = &application.settings;
+        [
+            sanitize(&application.name),
+            application.client_id.clone().unwrap_or_else(|| "-".to_owned()),
+            level(application),
+            sanitize(&who(&application.settings)),
+            source(application.source).to_owned(),
+            list(hosts.as_deref().or(redirect_uris.as_deref()).unwrap_or_default()),
+        ]
+    };
+    table(["NAME", "CLIENT ID", "LEVEL", "WHO", "DEFINED IN", "HOSTS OR REDIRECT URIS"], applications.iter().map(row))
+}
+
+pub fn details(ApplicationDetails { application, refusals }: &ApplicationDetails) -> String {
+    let refusal = |RefusalView { at, account, description, value, .. }: &RefusalView| {
+        let value = value.as_ref().map(|value| format!(" ({value})")).unwrap_or_default();
+        format!("  {at}  {}: {description}{value}", account.as_deref().unwrap_or("request"))
+    };
+    let refusals = if refusals.is_empty() { lines(["  none"]) } else { lines(refusals.iter().map(refusal)) };
+    format!("{}Last refusals\n{refusals}{}", settings(application), warnings(&application.warnings))
+}
+
+fn settings(application: &ApplicationView) -> String {
+    let settings = &application.settings;
+    let connection = match application.connection {
+        ConnectionKind::OpenId if settings.public == Some(true) => "OpenID Connect, public client",
+        ConnectionKind::OpenId => "OpenID Connect",
+        ConnectionKind::ReverseProxy => "reverse proxy",
+    };
+    let mut fields = vec![
+        ("description", settings.description.clone()),
+        ("connection", Some(connection.to_owned())),
+        ("defined in", Some(source(application.source).to_owned())),
+        ("last request", Some(application.last_request_at.clone().unwrap_or_else(|| "never".to_owned()))),
+        ("url", settings.url.clone()),
+        ("who", Some(who(settings))),
+        ("level", Some(level(application))),
+        ("fresh", settings.fresh.map(format_seconds)),
+        ("hosts", settings.hosts.as_deref().map(list)),
+        ("client id", application.client_id.clone()),
+        ("redirect URIs", settings.redirect_uris.as_deref().map(list)),
+        ("after logout", settings.post_logout_redirect_uris.as_deref().map(list)),
+        ("back-channel logout", settings.backchannel_logout_uri.clone()),
+        ("default scopes", settings.scopes.as_deref().map(list)),
+        ("refresh lifetime", settings.refresh_lifetime.map(format_seconds)),
+        ("algorithm", settings.algorithm.clone()),
+    ];
+    fields.extend(settings.paths.iter().flatten().map(|rule| ("path", Some(format_path_rule(rule)))));
+    let fields = fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:19}  {}", value?)));
+    lines(std::iter::once(application.name.clone()).chain(fields))
+}
+
+pub fn change(ApplicationChange { application, impact, saved }: &ApplicationChange) -> String {
+    let lists = [
+        people("Lose access", &impact.lose_access),
+        people("Have to add a factor", &impact.need_factor),
+        people("Gain access", &impact.gain_access),
+    ];
+    let outcome = if *saved { "Saved." } else { "This was a dry run: nothing was changed." };
+    format!("{}{}{}{outcome}\n", settings(application), lists.concat(), warnings(&application.warnings))
+}
+
+fn people(heading: &str, AffectedPeople { total, items }: &AffectedPeople) -> String {
+    let person = |AffectedPerson { address, user_name, level, urls, .. }: &AffectedPerson| {
+        let urls = if urls.is_empty() { String::new() } else { format!(": {}", urls.join(", ")) };
+        format!("  {address} ({user_name}, has level {level}){urls}")
+    };
+    let count = if *total == 0 { "nobody".to_owned() } else { total.to_string() };
+    let more = (*total > items.len()).then(|| format!("  and {} more", total - items.len()));
+    lines(std::iter::once(format!("{heading}: {count}")).chain(items.iter().map(person)).chain(more))
+}
+
+pub fn credentials(credentials: &ApplicationCredentials) -> String {
+    let warnings = warnings(&credentials.warnings);
+    let (Some(issuer), Some(client_id)) = (&credentials.issuer, &credentials.client_id) else {
+        return format!("The application is protected once its proxy asks Postern about each request.\n{warnings}");
+    };
+    let secret = match &credentials.client_secret {
+        Some(secret) => format!("client_secret:  {}\nStore the secret now. It cannot be shown again.", secret.expose()),
+        None => "The application has no secret, and must use PKCE.".to_owned(),
+    };
+    format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n{warnings}")
+}
+
+pub fn groups(groups: &[GroupView]) -> String {
+    let row = |group: &GroupView| {
+        let description = group.description.as_deref().unwrap_or_default();
+        [group.name.clone(), group.members.to_string(), sanitize(&list(&group.applications)), sanitize(description)]
+    };
+    table(["NAME", "MEMBERS", "APPLICATIONS", "DESCRIPTION"], groups.iter().map(row))
+}
+
+pub fn renamed_group(group: &GroupView) -> String {
+    format!(
+        "The group is now {}.\nWarning: Applications get this name in Remote-Groups and in the groups claim. Change it \
+         wherever they use the old one.\n",
+        group.name
+    )
+}
+
+fn warnings(warnings: &[Warning]) -> String {
+    lines(warnings.iter().map(|warning| format!("Warning: {}", warning.describe())))
+}
+
+fn who(settings: &ApplicationFields) -> String {
+    settings.who.as_ref().filter(|who| !who.is_empty()).map_or_else(|| "nobody".to_owned(), |who| list(who))
+}
+
+fn level(ApplicationView { level, settings, .. }: &ApplicationView) -> String {
+    match (settings.level, &settings.level_from) {
+        (Some(upcoming), Some(from)) => format!("{level}, and {upcoming} from {from}"),
+        _ => level.to_string(),
+    }
+}
+
+const fn source(source: Source) -> &'static str {
+    match source {
+        Source::Store => "store",
+        Source::ConfigFile => "[[apps]]",
+        Source::RulesFile => "gate.rules_file",
+        Source::Demo => "demo",
+    }
+}
