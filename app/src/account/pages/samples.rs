@@ -162,7 +162,7 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
 
 fn new_account(flash: impl Into<FlashMessage>) -> Overview {
     let mut account = full_account(flash);
-    account.sessions.truncate(1);
+    account.devices.truncate(1);
     account.events.drain(..22);
     Overview { level: 1, factors: Vec::new(), codes: None, trusted: Vec::new(), app_passwords: None, ..account }
 }
@@ -181,7 +181,7 @@ fn overview(samples: &mut Samples) {
     let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned()))
         .with("factor", factors[0].record.id.to_string())
         .with("name", "x".repeat(50));
-    let sessions = default_account().sessions[..1].to_vec();
+    let devices = default_account().devices[..1].to_vec();
     for (name, account) in [
         ("mail-only", new_account(FlashMessage::default())),
         ("made", new_account(Outcome::AccountCreated)),
@@ -214,7 +214,7 @@ fn overview(samples: &mut Samples) {
         ),
         ("app-password-removed", after(AccountOutcome::AppPasswordRemoved)),
         ("no-app-passwords", Overview { app_passwords: Some(Vec::new()), ..default_account() }),
-        ("others-ended", Overview { sessions, ..after(AccountOutcome::OtherSessionsEnded) }),
+        ("others-ended", Overview { devices, ..after(AccountOutcome::OtherSessionsEnded) }),
         ("address-changed", after(AccountOutcome::AddressChanged("ada@example.net".to_owned()))),
     ] {
         let page = || view! { <AccountPage account catalog=built_in(1) now=at() /> };

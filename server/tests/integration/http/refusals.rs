@@ -16,18 +16,20 @@ use crate::http::helpers::{enrol_totp, visitor};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 16] = [
+const INFALLIBLE_FORMS: [&str; 18] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
-    "/forms/account/sign-out-device",
     "/forms/account/export",
     "/forms/account/remove-app-password",
+    "/forms/account/sign-out-device",
     "/forms/admin/audit/verify",
     "/forms/clients/another",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
+    "/forms/oidc/continue",
     "/forms/oidc/logout",
+    "/forms/oidc/switch-account",
     "/forms/session/end",
     "/forms/session/start-over",
     "/forms/sign-in/another",

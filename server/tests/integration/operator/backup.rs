@@ -46,8 +46,8 @@ async fn assert_migrates(from: Postern, to: Postern) {
 
 #[tokio::test]
 async fn backup_migrates_data_between_embedded_store_and_redis() {
-    assert_migrates(Postern::embedded().await, Postern::redis()).await;
-    assert_migrates(Postern::redis(), Postern::without_store()).await;
+    Box::pin(assert_migrates(Postern::embedded().await, Postern::redis())).await;
+    Box::pin(assert_migrates(Postern::redis(), Postern::without_store())).await;
 }
 
 #[tokio::test]
