@@ -57,7 +57,7 @@ impl ConfiguredApps {
                 ("description", _) => fields.description = values.scalar(key, value, text),
                 ("redirect_uris", _) => fields.redirect_uris = Some(values.list(key, value, text)),
                 ("post_logout_redirect_uris", _) => {
-                    fields.post_logout_redirect_uris = Some(values.list(key, value, text))
+                    fields.post_logout_redirect_uris = Some(values.list(key, value, text));
                 }
                 ("backchannel_logout_uri", _) => fields.backchannel_logout_uri = values.scalar(key, value, text),
                 ("url", _) => fields.url = values.scalar(key, value, text),

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use postern_app::applications::{GateSettings, RemoteUser};
 use postern_app::backend::Settings;
 use postern_app::gate::{
-    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, GateSettings, Identity, RemoteUser,
-    UseCaseError,
+    AppPasswordRefusal, AppPasswordRequest, Gate, GateRefusal, GateRequest, Identity, UseCaseError,
 };
 use postern_core::engine::Result;
 use postern_core::factor::totp as app;
@@ -32,25 +32,25 @@ fn settings() -> GateSettings {
         }
     };
     let rules = Rules::new(vec![
-        rule("wiki.example.org", Some("/admin"), 2, None, ""),
-        rule("wiki.example.org", Some("/fresh"), 1, Some(STEP_UP_WINDOW), ""),
-        rule("wiki.example.org", None, 1, None, ""),
-        rule("code.example.org", None, 2, None, ""),
-        rule("root.example.org", None, 3, None, ""),
-        rule("bank.example.org", None, 1, Some(STEP_UP_WINDOW), ""),
+        rule("wiki.example.org", Some("/admin"), 2, None, "everyone"),
+        rule("wiki.example.org", Some("/fresh"), 1, Some(STEP_UP_WINDOW), "everyone"),
+        rule("wiki.example.org", None, 1, None, "everyone"),
+        rule("code.example.org", None, 2, None, "everyone"),
+        rule("root.example.org", None, 3, None, "everyone"),
+        rule("bank.example.org", None, 1, Some(STEP_UP_WINDOW), "everyone"),
         rule("books.example.org", None, 1, None, "grace@example.org"),
         rule("payroll.apps.example.org", None, 1, None, "group:finance"),
         rule("partners.apps.example.org", None, 1, None, "@example.net"),
         rule("*.lab.apps.example.org", None, 1, None, "group:research"),
-        rule("*.apps.example.org", None, 1, None, ""),
+        rule("*.apps.example.org", None, 1, None, "everyone"),
     ]);
     let cookie_domains = vec!["example.org".to_owned()];
     GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
 }
 
 fn gate(app: &TestApp) -> Gate {
-    let portal = &app.portal;
-    Gate::new(portal.backend.clone(), portal.users.clone(), portal.repository.clone(), settings())
+    app.declare_rules(settings());
+    app.portal.gate.clone()
 }
 
 pub const CALENDAR: AppPasswordRequest<'_> =
@@ -156,19 +156,18 @@ async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
     const PAYROLL: &str = "https://payroll.apps.example.org/";
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
-    let set_group = async |name: &str, is_member| {
-        app.portal.admin.set_group(&ADA, &name.parse().expect("a group"), is_member).await.done();
-    };
+    let admin = &app.portal.admin;
+    let finance = "finance".parse().expect("a group");
     let earlier = ada.create_password(&["*.apps.example.org"]).await;
-    set_group("finance", true).await;
+    admin.add_to_group(&ADA, &finance).await.done();
     let later = ada.create_password(&["*.apps.example.org"]).await;
-    set_group("research", true).await;
+    admin.add_to_group(&ADA, &"research".parse().expect("a group")).await.done();
     for address in [PAYROLL, "https://a.lab.apps.example.org/"] {
         assert_eq!(send(&app, address, &earlier).await, Err(AppPasswordRefusal::Wrong), "{address}");
     }
     send(&app, "https://a.apps.example.org/", &earlier).await.expect("a host that it could always open");
     send(&app, PAYROLL, &later).await.expect("a host that it could always open");
-    set_group("finance", false).await;
+    admin.remove_from_group(&ADA, &finance).await.done();
     let not_listed = AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Account));
     assert_eq!(send(&app, PAYROLL, &later).await, Err(not_listed));
 }

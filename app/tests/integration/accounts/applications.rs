@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 use std::fmt::Debug;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::oidc::{
-    Application, ApplicationFields, Authorization, ClientCredentials, Parameters, Source, TokenResponse,
-};
+use postern_app::applications::{Application, ApplicationFields, Declarations, GateSettings, Source};
+use postern_app::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use postern_core::port::{Expect, Key, Store as _, Write};
@@ -35,8 +34,14 @@ pub fn accepted<T, R: Debug>(answer: Result<T, UseCaseError<R>>) -> Option<T> {
     }
 }
 
-/// Registers the applications. All stores get the same signing keys, because generating an RSA key is slow.
+/// Declares the applications, and no rules for the gate.
 pub async fn register(app: &TestApp, clients: &[Client]) {
+    declare(app, GateSettings::default(), clients).await;
+}
+
+/// Declares the rules of the gate and the applications, as the configuration files do. All stores get the same signing
+/// keys, because generating an RSA key is slow.
+pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
     static KEYS: OnceCell<Vec<u8>> = OnceCell::const_new();
     let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");
     let generate = async || {
@@ -46,21 +51,22 @@ pub async fn register(app: &TestApp, clients: &[Client]) {
     };
     let keys = KEYS.get_or_init(generate).await.clone();
     app.store.write(Write::new(key, Expect::Absent, keys, None), app.now()).await.expect("a store");
-    app.portal.oidc.replace_configured(clients.iter().map(|client| client.application()).collect());
+    let applications = clients.iter().map(|client| client.application()).collect();
+    app.portal.applications.declare(Declarations { gate, applications });
 }
 
 impl Client {
     fn application(self) -> Application {
         let fields = ApplicationFields {
-            name: self.id.to_owned(),
-            redirect_uris: vec![REDIRECT_URI.to_owned()],
-            backchannel_logout_uri: "https://app.example.org/logout".to_owned(),
-            level: self.level.to_string(),
-            who: Vec::from_iter(self.who.map(str::to_owned)),
-            algorithm: "ES256".to_owned(),
+            name: Some(self.id.to_owned()),
+            redirect_uris: Some(vec![REDIRECT_URI.to_owned()]),
+            backchannel_logout_uri: Some("https://app.example.org/logout".to_owned()),
+            level: Some(self.level),
+            who: Some(vec![self.who.unwrap_or("everyone").to_owned()]),
+            algorithm: Some("ES256".to_owned()),
             ..ApplicationFields::default()
         };
-        Application::new(self.id.to_owned(), Some(SECRET), Source::ConfigFile, fields.validate().expect("valid fields"))
+        fields.create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields")
     }
 
     /// Requests an authorization code with offline access.

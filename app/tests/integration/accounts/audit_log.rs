@@ -142,7 +142,7 @@ async fn change_has_exactly_one_event_wherever_the_process_dies() {
         let app = TestApp::open().await;
         email_account(&app).await;
         app.store.fail_after(calls);
-        let changed = app.portal.admin.set_group(&ADA, &staff, true).await;
+        let changed = app.portal.admin.add_to_group(&ADA, &staff).await;
         let has_survived = app.portal.audit.chain_pending().await.is_ok() && changed.is_ok();
         app.store.set_down(false);
 

@@ -2,11 +2,10 @@
 
 use std::time::Duration;
 
+use postern_app::applications::{AccessVerdict, GateSettings, RemoteUser};
 use postern_app::backend::Settings;
 use postern_app::clients::ClientRefusal;
-use postern_app::gate::{
-    AccessVerdict, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, Result, UseCaseError,
-};
+use postern_app::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
 use postern_core::model::{FactorStrength, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
@@ -14,7 +13,7 @@ use postern_core::rules::gate::{
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use crate::accounts::app_passwords::CALENDAR;
-use crate::accounts::applications::{Client, register};
+use crate::accounts::applications::{Client, declare};
 use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
@@ -38,8 +37,8 @@ fn settings() -> GateSettings {
 }
 
 fn gate(app: &TestApp) -> Gate {
-    let portal = &app.portal;
-    Gate::new(portal.backend.clone(), portal.users.clone(), portal.repository.clone(), settings())
+    app.declare_rules(settings());
+    app.portal.gate.clone()
 }
 
 fn target(url: &str) -> Target {
@@ -49,7 +48,7 @@ fn target(url: &str) -> Target {
 /// Issues a forward auth cookie for the URL and returns its value.
 async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
     let state = session.app.portal.users.load_session_state(&session.context).await.done();
-    match gate.issue_pass(&target(url), &Method::get(), &state) {
+    match gate.issue_pass(&target(url), &Method::get(), &state, Network::LOCAL).await {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
     }
@@ -83,16 +82,16 @@ async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
         methods: Vec::new(),
         access: Access::Restricted(Requirement { level, max_age, members: allowed_members, otherwise: None }),
     };
-    let mut rules = vec![rule("/", 1, None, Vec::new())];
+    let mut rules = vec![rule("/", 1, None, vec![Member::Everyone])];
     for (added, reason) in [
-        (rule("/a", 1, Some(MINUTE), Vec::new()), "factor too old"),
-        (rule("/b", 3, None, Vec::new()), "level too low"),
+        (rule("/a", 1, Some(MINUTE), vec![Member::Everyone]), "factor too old"),
+        (rule("/b", 3, None, vec![Member::Everyone]), "level too low"),
         (rule("/c", 1, None, vec![Member::Group("staff".parse().expect("a name"))]), "not allowed"),
     ] {
         rules.insert(rules.len() - 1, added);
         let rules = Rules::new(rules.clone());
         let cookie_domains = vec!["example.org".to_owned()];
-        gate.replace_settings(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
+        app.declare_rules(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
         assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
         assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
     }
@@ -172,7 +171,7 @@ async fn account_without_a_required_second_factor_is_rejected() {
     let app = TestApp::with(settings).await;
     let ada = email_account(&app).await;
     let state = app.portal.users.load_session_state(&ada.context).await.done();
-    let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state);
+    let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
 }
 
@@ -207,16 +206,15 @@ async fn gate_cookie_lasts_as_long_as_configured_session() {
 async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it() {
     let app = TestApp::open().await;
     let portal = &app.portal;
-    portal.gate.replace_settings(settings());
     let application = Client { id: "wiki", level: 1, who: None };
-    register(&app, &[application]).await;
+    declare(&app, settings(), &[application]).await;
     let (_, mut key) = with_key(&app).await;
     portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     app.advance(MINUTE);
     let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
 
     let state = portal.users.load_session_state(&bob.context).await.done();
-    let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state);
+    let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
     assert_eq!(portal.admin.check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
     assert!(application.authorize(&bob).await.is_none());

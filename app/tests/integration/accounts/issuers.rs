@@ -73,7 +73,7 @@ async fn invited_person_can_be_grouped_given_a_token_and_disabled_without_gettin
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
     admin.import_tokens(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
     admin.assign_token("TK1", Some(&GRACE)).await.done();
-    admin.set_group(&"grace", &"navy".parse().expect("a group"), true).await.done();
+    admin.add_to_group(&"grace", &"navy".parse().expect("a group")).await.done();
     admin.disable(&GRACE).await.done();
     assert_eq!(app.emails().await.len(), 1, "only the invitation");
     assert_eq!(app.visitor().await.try_sign_in(GRACE).await.refusal(), Refusal::AccountDisabled);

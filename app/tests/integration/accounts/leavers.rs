@@ -101,13 +101,13 @@ async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anythi
     app.visitor().await.sign_in(role_address).await;
     admin.set_address(&role_address, &ADA.parse().expect("an address")).await.done();
 
-    assert_eq!(admin.set_group(&role_address, &group, true).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.add_to_group(&role_address, &group).await.refusal(), AdminRefusal::FormerAddress);
     assert_eq!(admin.issue_recovery_link(&role_address).await.refusal(), AdminRefusal::FormerAddress);
     assert_eq!(admin.account(&role_address).await.done().address.address, ADA);
     admin.disable(&role_address).await.done();
     assert_eq!(admin.enable(&role_address).await.refusal(), AdminRefusal::FormerAddress);
 
     app.visitor().await.sign_in(role_address).await;
-    admin.set_group(&role_address, &group, true).await.done();
+    admin.add_to_group(&role_address, &group).await.done();
     assert_eq!(admin.account(&ADA).await.done().groups, [], "the successor got the group");
 }

@@ -16,6 +16,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use postern_app::Services;
+use postern_app::applications::{Declarations, GateSettings};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
 use postern_app::maintenance::OpenError;
@@ -115,6 +116,11 @@ impl TestApp {
         let clock = self.clock.clone();
         let other = Self::start_with(store, clock, &[1], 2, (1, settings)).await.expect("startup");
         Self { emails: self.emails.clone(), networks: self.networks.clone(), ..other }
+    }
+
+    /// Declares the rules of the gate, as `gate.rules_file` does.
+    pub fn declare_rules(&self, gate: GateSettings) {
+        self.portal.applications.declare(Declarations { gate, applications: Vec::new() });
     }
 
     pub fn now(&self) -> Timestamp {

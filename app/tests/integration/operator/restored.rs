@@ -4,8 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_app::admin::AccountSummary;
+use postern_app::applications::{Declarations, GateSettings};
 use postern_app::backend::Settings;
-use postern_app::gate::{AppPasswordRequest, Gate, GateSettings};
+use postern_app::gate::AppPasswordRequest;
 use postern_app::maintenance::{RestoreReport, Snapshot};
 use postern_app::sign_in::SignInOutcome;
 use postern_app::users::Invitee;
@@ -60,12 +61,12 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
     let app = TestApp::open().await;
     let admins = "admins".parse().expect("a group");
     app.account(ADA).await.enrol_totp().await;
-    app.portal.admin.set_group(&address(ADA), &admins, true).await.expect("done");
+    app.portal.admin.add_to_group(&address(ADA), &admins).await.expect("done");
     let bob = app.account(BOB).await;
     app.account(EVE).await;
     let backup = backup(&app).await;
     app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
-    app.portal.admin.set_group(&address(ADA), &admins, false).await.expect("done");
+    app.portal.admin.remove_from_group(&address(ADA), &admins).await.expect("done");
     app.portal.admin.delete_account(&address(EVE)).await.expect("done");
     bob.enrol_totp().await;
     app.account("new@example.org").await.enrol_totp().await;
@@ -76,17 +77,12 @@ async fn create_app_password(app: &TestApp, context: &SessionContext) {
     let wiki = HostPattern::parse("wiki.example.org").expect("a host");
     let access = Access::Restricted(Requirement::level(1));
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
-    let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
-    let gate = Gate::new(
-        portal.backend.clone(),
-        portal.users.clone(),
-        portal.repository.clone(),
-        GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() },
-    );
+    let gate = GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() };
+    app.portal.applications.declare(Declarations { gate, applications: Vec::new() });
     let state = app.portal.users.load_session_state(context).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
-    gate.create_app_password(context, &state, access).await.expect("an app password");
+    app.portal.gate.create_app_password(context, &state, access).await.expect("an app password");
 }
 
 #[tokio::test]

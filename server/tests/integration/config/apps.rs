@@ -4,7 +4,7 @@ use std::fs::Permissions;
 use std::os::unix::fs::PermissionsExt as _;
 
 use postern::config::{Config, ConfigSources};
-use postern_app::oidc::{ApplicationFields, Source};
+use postern_app::applications::{ApplicationFields, Source};
 use serde_json::json;
 
 use super::{TestDir, assert_errors_match, load_file, variables};
@@ -38,28 +38,40 @@ fn applications_are_loaded_with_defaults_or_all_keys() {
         level = 3
         fresh = '10m'
         who = ['ada@example.org', '@example.net', 'group:staff']
+        description = 'Source code'
+        scopes = ['groups']
+        refresh_lifetime = '90d'
+        allow_http = true
         algorithm = 'ES256'"
     );
     let config = load_file(&text, variables(&[])).expect("a valid configuration");
     let [wiki, forge] = &config.apps.applications[..] else { panic!("{:?}", config.apps) };
-    assert_eq!((&*wiki.client_id, wiki.is_public(), wiki.source), ("wiki", true, Source::ConfigFile));
-    let defaults = ApplicationFields::from(wiki.settings.clone());
-    assert_eq!((&*defaults.level, &*defaults.fresh, defaults.who.len(), &*defaults.algorithm), ("2", "", 0, "RS256"));
-    assert_eq!((&*forge.client_id, forge.is_public()), ("forge", false));
+    assert_eq!((&*wiki.id, wiki.source), ("wiki", Source::ConfigFile));
+    let defaults = json!(ApplicationFields::from(wiki));
     assert_eq!(
-        json!(ApplicationFields::from(forge.settings.clone())),
-        json!({
-            "name": "Forge",
-            "redirect_uris": ["https://forge.example.org/callback"],
-            "post_logout_redirect_uris": ["https://forge.example.org/"],
-            "backchannel_logout_uri": "http://forge.internal/logout",
-            "url": "https://forge.example.org/start",
-            "level": "3",
-            "fresh": "10m",
-            "who": ["ada@example.org", "@example.net", "group:staff"],
-            "algorithm": "ES256",
-        })
+        ["public", "level", "fresh", "who", "algorithm", "refresh_lifetime"].map(|key| &defaults[key]),
+        [&json!(true), &json!(2), &json!(null), &json!(["everyone"]), &json!("RS256"), &json!(30 * 86_400)]
     );
+    assert_eq!(forge.id, "forge");
+    let texts = |texts: &[&str]| Some(texts.iter().map(ToString::to_string).collect());
+    let expected = ApplicationFields {
+        name: Some("Forge".into()),
+        description: Some("Source code".into()),
+        public: Some(false),
+        redirect_uris: texts(&["https://forge.example.org/callback"]),
+        post_logout_redirect_uris: texts(&["https://forge.example.org/"]),
+        backchannel_logout_uri: Some("http://forge.internal/logout".into()),
+        url: Some("https://forge.example.org/start".into()),
+        level: Some(3),
+        fresh: Some(600),
+        who: texts(&["ada@example.org", "@example.net", "group:staff"]),
+        algorithm: Some("ES256".into()),
+        scopes: texts(&["groups"]),
+        refresh_lifetime: Some(90 * 86_400),
+        allow_http: Some(true),
+        ..ApplicationFields::default()
+    };
+    assert_eq!(ApplicationFields::from(forge), expected);
 }
 
 #[test]

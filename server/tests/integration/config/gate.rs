@@ -1,6 +1,6 @@
 //! Forward auth settings and the rules file.
 
-use postern_app::gate::RemoteUser;
+use postern_app::applications::RemoteUser;
 use postern_core::rules::gate::Method;
 
 use super::{KEY, TestDir, assert_errors_match, load, load_errors, variables};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::oidc::ApplicationFields;
+use postern_app::applications::ApplicationFields;
 use postern_core::model::{Permission, Role};
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -82,13 +82,18 @@ async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authe
 }
 
 pub fn application_fields(name: &str) -> ApplicationFields {
-    ApplicationFields { name: name.into(), redirect_uris: vec![REDIRECT_URI.into()], ..ApplicationFields::default() }
+    ApplicationFields {
+        name: Some(name.into()),
+        redirect_uris: Some(vec![REDIRECT_URI.into()]),
+        who: Some(vec!["everyone".into()]),
+        ..ApplicationFields::default()
+    }
 }
 
 /// Registers an OpenID Connect application and returns its client id.
 pub async fn register_application(app: &TestApp, name: &str, is_public: bool) -> String {
-    let registered = app.services().admin.register_application(&application_fields(name), is_public).await;
-    registered.expect("an application").client_id
+    let fields = ApplicationFields { public: Some(is_public), ..application_fields(name) };
+    app.services().admin.register_application(&fields).await.expect("an application").id
 }
 
 /// Creates an admin token with all scopes of the operator's role.

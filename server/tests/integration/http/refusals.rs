@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::oidc::{Application, Source};
 use postern_core::model::Role;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -12,6 +11,7 @@ use testkit::phone::Phone;
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
 use crate::http::admin_console::{REDIRECT_URI, application_fields, operator, register_application};
 use crate::http::helpers::{enrol_totp, visitor};
+use crate::http::oidc::client::declare;
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
@@ -147,13 +147,7 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
             collector.expect_errors(browser, &[(form, reason, &fields)]).await;
         }
     }
-    let configured = application_fields("Forge").validate().expect("valid fields");
-    app.services().oidc.replace_configured(vec![Application::new(
-        "forge".into(),
-        None,
-        Source::ConfigFile,
-        configured,
-    )]);
+    declare(app, "forge", None, application_fields("Forge"));
     let rows: [Row<'_>; 4] = [
         (&replace, "public", &[("id", &public_id)]),
         (&replace, "read-only", &[("id", "forge")]),

@@ -60,10 +60,10 @@ async fn exercise(mut postern: Postern, is_running: bool) {
 
 #[tokio::test]
 async fn commands_work_through_the_socket_of_a_running_portal() {
-    exercise(Postern::embedded().await, true).await;
+    Box::pin(exercise(Postern::embedded().await, true)).await;
 }
 
 #[tokio::test]
 async fn commands_work_directly_on_redis() {
-    exercise(Postern::redis(), false).await;
+    Box::pin(exercise(Postern::redis(), false)).await;
 }

@@ -50,7 +50,7 @@ async fn join_groups(app: &TestApp) {
     let services = postern::app::open_for_command(&app.config()).await.expect("the store opens");
     for number in 0..32 {
         let group = format!("group-{number:026}").parse().expect("a group name");
-        services.admin.set_group(&ADA, &group, true).await.expect("a change");
+        services.admin.add_to_group(&ADA, &group).await.expect("a change");
     }
 }
 

@@ -40,8 +40,10 @@ impl Model {
     pub async fn change_group(&mut self) {
         self.is_in_group = !self.is_in_group;
         let group = GROUP.parse().expect("a group");
-        self.app.portal.admin.set_group(&self.mail_address(), &group, self.is_in_group).await.done();
-        if !self.is_in_group {
+        if self.is_in_group {
+            self.app.portal.admin.add_to_group(&self.mail_address(), &group).await.done();
+        } else {
+            self.app.portal.admin.remove_from_group(&self.mail_address(), &group).await.done();
             self.revoke_grants(|it| it.client.who.is_some());
         }
     }

@@ -5,8 +5,8 @@ use std::net::SocketAddr;
 
 use axum::routing::post;
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::admin::ApplicationCredentials;
-use postern_app::oidc::ApplicationFields;
+use postern_app::admin::{ApplicationCredentials, GroupFields};
+use postern_app::applications::{ApplicationFields, Declarations, Source};
 use reqwest::{Method, StatusCode};
 use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
 use serde_json::Value;
@@ -46,13 +46,27 @@ pub const CONTINUE_LINK: &str = "a[href^='/oidc/continue']";
 pub type Pairs<'a> = &'a [(&'a str, &'a str)];
 pub type Fields = BTreeMap<String, String>;
 
-/// Returns the settings of an application that needs level 1.
+/// Declares one application, as `[[apps]]` does. Without a secret, it is public.
+pub fn declare(app: &TestApp, id: &str, secret: Option<&str>, fields: ApplicationFields) {
+    let fields = ApplicationFields { public: Some(secret.is_none()), ..fields };
+    let application = fields.create(id.to_owned(), Source::ConfigFile, secret).expect("valid settings");
+    app.services().applications.declare(Declarations { applications: vec![application], ..Declarations::default() });
+}
+
+/// Creates a group without members.
+pub async fn create_group(app: &TestApp, name: &str) {
+    let fields = GroupFields { name: Some(name.to_owned()), description: None };
+    app.services().admin.create_group(&fields).await.expect("a new group");
+}
+
+/// Returns the settings of an application that admits every account at level 1.
 pub fn settings(name: &str) -> ApplicationFields {
     ApplicationFields {
-        name: name.to_owned(),
-        redirect_uris: vec![CALLBACK.to_owned()],
-        post_logout_redirect_uris: vec![SIGNED_OUT.to_owned()],
-        level: "1".to_owned(),
+        name: Some(name.to_owned()),
+        redirect_uris: Some(vec![CALLBACK.to_owned()]),
+        post_logout_redirect_uris: Some(vec![SIGNED_OUT.to_owned()]),
+        who: Some(vec!["everyone".to_owned()]),
+        level: Some(1),
         ..ApplicationFields::default()
     }
 }
@@ -183,18 +197,15 @@ impl Client {
     }
 
     pub async fn register(app: &TestApp, fields: ApplicationFields) -> Self {
-        Self::register_as(app, fields, false).await
+        let ApplicationCredentials { id, client_secret, .. } =
+            app.services().admin.register_application(&fields).await.expect("valid settings");
+        let secret = client_secret.as_ref().map_or("", |secret| secret.expose());
+        let redirect_uri = fields.redirect_uris.expect("redirect URIs").remove(0);
+        Self { redirect_uri, ..Self::new(app.api_client(), &id, secret) }
     }
 
     pub async fn register_public(app: &TestApp, fields: ApplicationFields) -> Self {
-        Self::register_as(app, fields, true).await
-    }
-
-    async fn register_as(app: &TestApp, mut fields: ApplicationFields, is_public: bool) -> Self {
-        let ApplicationCredentials { client_id, client_secret, .. } =
-            app.services().admin.register_application(&fields, is_public).await.expect("valid settings");
-        let secret = client_secret.as_ref().map_or("", |secret| secret.expose());
-        Self { redirect_uri: fields.redirect_uris.remove(0), ..Self::new(app.api_client(), &client_id, secret) }
+        Self::register(app, ApplicationFields { public: Some(true), ..fields }).await
     }
 
     /// Returns a copy that sends its requests to another instance.
@@ -358,7 +369,7 @@ impl LogoutReceiver {
 
     /// Returns the settings of an application that has this endpoint.
     pub fn settings(&self, name: &str) -> ApplicationFields {
-        ApplicationFields { backchannel_logout_uri: self.uri.clone(), ..settings(name) }
+        ApplicationFields { backchannel_logout_uri: Some(self.uri.clone()), ..settings(name) }
     }
 
     /// Waits for the next logout token, and asserts that it is valid and ends the session of `tokens` (OpenID Connect

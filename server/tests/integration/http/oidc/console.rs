@@ -1,14 +1,14 @@
 //! Applications in the admin console, in "My applications", in the audit log and in the demo.
 
 use postern_app::admin::AuditQuery;
-use postern_app::oidc::{Application, ApplicationFields, Source};
+use postern_app::applications::ApplicationFields;
 use postern_core::model::Role;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use super::client::{
     ALL_SCOPES, CALLBACK, CONTINUE_LINK, Client, DISCOVERY, LEVELS, PKCE, SILENT, VERIFIER, assert_error,
-    assert_error_page, click, destination, navigate, portal, settings, url,
+    assert_error_page, click, create_group, declare, destination, navigate, portal, settings, url,
 };
 use crate::http::accounts::{ADA, GRACE, forms, signed_in};
 use crate::http::admin_console::operator;
@@ -101,22 +101,23 @@ async fn refused_form_keeps_a_long_list_and_marks_the_field() {
         assert_eq!(page.attributes("[aria-invalid='true']", "name"), [field]);
     }
     let client = pasted(&app, &browser.post(&page, REGISTER, &[("name", "App")]).await);
-    let (saved, _) = app.services().admin.application("App").await.expect("an application");
-    assert_eq!((saved.public, &*client.secret, saved.fields.who.join("\r\n")), (true, "", who));
+    let saved = app.services().admin.application("App").await.expect("an application").application;
+    assert_eq!((saved.settings.public, &*client.secret), (Some(true), ""));
+    assert_eq!(saved.settings.who.as_ref().map(|who| who.join("\r\n")), Some(who));
 
     let page = details(&mut browser, &client.id, "").await;
     assert!(!page.has_form(REPLACE_SECRET));
     let page = browser.submit(&page, CHANGE, &[("fresh", "soon")]).await;
     assert_eq!(page.attributes("[aria-invalid='true']", "name"), ["fresh"]);
     assert_shows(&browser.submit(&page, CHANGE, &[("fresh", "10m")]).await, "The settings were saved.");
-    let (changed, _) = app.services().admin.application("App").await.expect("an application");
-    assert_eq!((&*changed.fields.fresh, changed.fields.who), ("10m", saved.fields.who));
+    let changed = app.services().admin.application("App").await.expect("an application").application;
+    assert_eq!((changed.settings.fresh, changed.settings.who), (Some(600), saved.settings.who));
 }
 
 #[tokio::test]
 async fn page_shows_refusals_with_their_reasons_and_a_preview_of_claims() {
     let (app, mut browser) = console().await;
-    let client = Client::register(&app, ApplicationFields { who: vec![ADA.into()], ..settings("Wiki") }).await;
+    let client = Client::register(&app, ApplicationFields { who: Some(vec![ADA.into()]), ..settings("Wiki") }).await;
     assert_shows(&details(&mut browser, &client.id, "").await, "No request was refused");
     let uri = "https://wiki.example.org/<img>";
     client.authorize(&mut app.browser(), &[("redirect_uri", uri)]).await;
@@ -148,8 +149,7 @@ async fn page_shows_refusals_with_their_reasons_and_a_preview_of_claims() {
 #[tokio::test]
 async fn application_of_the_configuration_file_cannot_be_changed() {
     let (app, mut browser) = console().await;
-    let valid = settings("Wiki").validate().expect("valid settings");
-    app.services().oidc.replace_configured(vec![Application::new("wiki".into(), None, Source::ConfigFile, valid)]);
+    declare(&app, "wiki", None, settings("Wiki"));
     let page = details(&mut browser, "wiki", "").await;
     assert_shows(&page, "cannot be changed here");
     assert!(!page.has_form(CHANGE) && !page.has_form(REMOVE));
@@ -161,10 +161,11 @@ async fn application_of_the_configuration_file_cannot_be_changed() {
 #[tokio::test]
 async fn my_applications_lists_those_with_a_start_page_that_admit_the_account() {
     let (app, _, mut browser) = portal().await;
+    create_group(&app, "payroll").await;
     for fields in [
-        ApplicationFields { url: "https://code.example.org/login".into(), level: "3".into(), ..settings("Code") },
-        ApplicationFields { who: vec!["group:payroll".into()], ..settings("Payroll") },
-        ApplicationFields { redirect_uris: vec!["app.immich:///callback".into()], ..settings("Photos") },
+        ApplicationFields { url: Some("https://code.example.org/login".into()), level: Some(3), ..settings("Code") },
+        ApplicationFields { who: Some(vec!["group:payroll".into()]), ..settings("Payroll") },
+        ApplicationFields { redirect_uris: Some(vec!["app.immich:///callback".into()]), ..settings("Photos") },
     ] {
         Client::register(&app, fields).await;
     }

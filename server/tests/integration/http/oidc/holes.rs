@@ -1,7 +1,7 @@
 //! One test for each kind of vulnerability that other OpenID providers have had.
 
 use futures::future::join_all;
-use postern_app::oidc::ApplicationFields;
+use postern_app::applications::ApplicationFields;
 use postern_core::testing::Authenticator;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -9,7 +9,7 @@ use testkit::on_each_store;
 
 use super::client::{
     ALL_SCOPES, AUTHORIZE, CALLBACK, Client, LOGOUT, PKCE, Pairs, SILENT, VERIFIER, assert_error, assert_error_page,
-    destination, navigate, portal, portal_on, settings, url,
+    create_group, destination, navigate, portal, portal_on, settings, url,
 };
 use super::levels::verify_key;
 use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step_on, signed_in};
@@ -22,7 +22,8 @@ const EVIL: &str = "https://evil.example/callback";
 async fn code_is_bound_to_client_redirect_uri_and_lifetime() {
     let (app, other, mut browser) = portal().await;
     let second_uri = "https://wiki.example.org/second";
-    let fields = ApplicationFields { redirect_uris: vec![CALLBACK.into(), second_uri.into()], ..settings("Notes") };
+    let fields =
+        ApplicationFields { redirect_uris: Some(vec![CALLBACK.into(), second_uri.into()]), ..settings("Notes") };
     let client = Client::register(&app, fields).await;
     let public = Client::register_public(&app, settings("App")).await;
     let [code, late] = [client.code(&mut browser, &[]).await, client.code(&mut browser, &[]).await];
@@ -66,7 +67,7 @@ async fn redirect_uri_must_match_exactly() {
     for [first, second] in [[CALLBACK, EVIL], [EVIL, CALLBACK]] {
         assert_error_page(&client.authorize(&mut browser, &[("redirect_uri", first), ("redirect_uri", second)]).await);
     }
-    let fields = ApplicationFields { redirect_uris: vec!["http://localhost/callback".into()], ..settings("App") };
+    let fields = ApplicationFields { redirect_uris: Some(vec!["http://localhost/callback".into()]), ..settings("App") };
     let native = Client::register(&app, fields).await;
     for uri in ["http://localhost:1@evil.example/callback", "http://localhost.evil.example/callback"] {
         assert_error_page(&native.authorize(&mut browser, &[("redirect_uri", uri)]).await);
@@ -131,12 +132,12 @@ async fn script_cannot_be_a_target() {
     let (app, client, mut browser) = portal().await;
     for uri in ["javascript:alert(1)", "JavaScript://wiki.example.org/%0Aalert(1)", "data:text/html,x", "data:/,x"] {
         for fields in [
-            ApplicationFields { redirect_uris: vec![uri.into()], ..settings("Evil") },
-            ApplicationFields { post_logout_redirect_uris: vec![uri.into()], ..settings("Evil") },
-            ApplicationFields { backchannel_logout_uri: uri.into(), ..settings("Evil") },
-            ApplicationFields { url: uri.into(), ..settings("Evil") },
+            ApplicationFields { redirect_uris: Some(vec![uri.into()]), ..settings("Evil") },
+            ApplicationFields { post_logout_redirect_uris: Some(vec![uri.into()]), ..settings("Evil") },
+            ApplicationFields { backchannel_logout_uri: Some(uri.into()), ..settings("Evil") },
+            ApplicationFields { url: Some(uri.into()), ..settings("Evil") },
         ] {
-            assert!(app.services().admin.register_application(&fields, false).await.is_err(), "{fields:?}");
+            assert!(app.services().admin.register_application(&fields).await.is_err(), "{fields:?}");
         }
         for client in client.in_both_modes() {
             assert_error_page(&client.authorize(&mut browser, &[("redirect_uri", uri)]).await);
@@ -147,15 +148,16 @@ async fn script_cannot_be_a_target() {
 #[tokio::test]
 async fn refresh_does_not_outlive_rights() {
     let (app, _, mut ada) = portal().await;
-    let fields = ApplicationFields { who: vec!["group:staff".into(), GRACE.into()], ..settings("Notes") };
+    create_group(&app, "staff").await;
+    let fields = ApplicationFields { who: Some(vec!["group:staff".into(), GRACE.into()]), ..settings("Notes") };
     let client = Client::register(&app, fields).await;
     let admin = &app.services().admin;
     let staff = "staff".parse();
     let staff = staff.expect("a group name");
-    admin.set_group(&ADA, &staff, true).await.expect("an account");
+    admin.add_to_group(&ADA, &staff).await.expect("an account");
     let member = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
     let listed = client.sign_in(&mut signed_in(&app, GRACE).await, &[ALL_SCOPES]).await;
-    admin.set_group(&ADA, &staff, false).await.expect("an account");
+    admin.remove_from_group(&ADA, &staff).await.expect("an account");
     client.assert_revoked(&member).await;
     let listed = client.renew(&listed).await;
     admin.disable(&GRACE).await.expect("an account");
@@ -207,7 +209,7 @@ async fn request_cannot_be_changed_after_it_was_checked() {
         assert_eq!((response.status, destination(&response)), (410, None));
     }
 
-    let moved = ApplicationFields { redirect_uris: vec!["https://new.example.org/".into()], ..settings("Wiki") };
+    let moved = ApplicationFields { redirect_uris: Some(vec!["https://new.example.org/".into()]), ..settings("Wiki") };
     app.services().admin.change_application("Wiki", &moved).await.expect("valid settings");
     assert_error_page(&browser.get(&resume).await);
 }
@@ -216,7 +218,7 @@ async fn request_cannot_be_changed_after_it_was_checked() {
 #[tokio::test]
 async fn weak_session_cannot_reach_a_level_by_replacing_the_factor() {
     let app = TestApp::open(Backend::Embedded).await;
-    let client = Client::register(&app, ApplicationFields { level: "3".into(), ..settings("Wiki") }).await;
+    let client = Client::register(&app, ApplicationFields { level: Some(3), ..settings("Wiki") }).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let mut weak = owner.sign_in_again(&app, ADA).await;
     let key = add_key(&mut owner.browser, &mut Authenticator::new(1)).await;

@@ -1,6 +1,6 @@
 //! The signing keys and their rotation, and that no key, secret or token leaks.
 
-use postern_app::oidc::ApplicationFields;
+use postern_app::applications::ApplicationFields;
 use serde_json::Value;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -24,7 +24,7 @@ fn key_ids(jwks: &Value) -> Vec<&str> {
 async fn application_can_choose_es256() {
     let (app, _, mut browser) = portal().await;
     let receiver = LogoutReceiver::start().await;
-    let fields = ApplicationFields { algorithm: "ES256".into(), ..receiver.settings("Notes") };
+    let fields = ApplicationFields { algorithm: Some("ES256".into()), ..receiver.settings("Notes") };
     let client = Client::register(&app, fields).await;
     let tokens = client.sign_in(&mut browser, &[]).await;
     assert_eq!(tokens.header["alg"], "ES256");

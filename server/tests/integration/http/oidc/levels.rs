@@ -1,13 +1,15 @@
 //! What an application and its request demand of a session, and what the ID token says about it.
 
-use postern_app::oidc::ApplicationFields;
+use postern_app::applications::ApplicationFields;
 use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use super::client::{ALL_SCOPES, CONTINUE_LINK, Client, LEVELS, SILENT, Tokens, assert_error, click, portal, settings};
+use super::client::{
+    ALL_SCOPES, CONTINUE_LINK, Client, LEVELS, SILENT, Tokens, assert_error, click, create_group, portal, settings,
+};
 use crate::http::accounts::{
     ADA, GRACE, Owner, codes_sent_to, forms, pass_email_step, pass_email_step_on, pass_totp_step, pending_sign_in,
     signed_in, wait_for_code,
@@ -43,7 +45,7 @@ async fn trusted_browser(app: &TestApp, owner: &Owner) -> Browser {
 #[tokio::test]
 async fn default_minimum_level_leads_to_enrolment_whatever_the_request_says() {
     let (app, _, mut browser) = portal().await;
-    let client = Client::register(&app, ApplicationFields { level: String::new(), ..settings("Notes") }).await;
+    let client = Client::register(&app, ApplicationFields { level: None, ..settings("Notes") }).await;
     for acr_values in ["", LEVELS[0], "urn:postern:level:0", "unknown"] {
         assert_eq!(client.error(&mut browser, &[SILENT, ("acr_values", acr_values)]).await, "interaction_required");
     }
@@ -120,7 +122,7 @@ async fn key_that_is_not_approved_is_not_reported_as_a_key() {
 #[tokio::test]
 async fn trusted_browser_has_level_2_but_is_neither_mfa_nor_fresh() {
     let app = TestApp::open(Backend::Embedded).await;
-    let client = Client::register(&app, ApplicationFields { level: "2".into(), ..settings("Wiki") }).await;
+    let client = Client::register(&app, ApplicationFields { level: Some(2), ..settings("Wiki") }).await;
     let owner = Owner::sign_up(&app, ADA).await;
     let mut browser = trusted_browser(&app, &owner).await;
     let tokens = client.sign_in(&mut browser, &[]).await;
@@ -177,7 +179,7 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
     let client = Client::register(&app, settings("Wiki")).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let earlier = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
-    let fresh = ApplicationFields { fresh: "10m".into(), ..settings("Wiki") };
+    let fresh = ApplicationFields { fresh: Some(600), ..settings("Wiki") };
     app.services().admin.change_application("Wiki", &fresh).await.expect("valid settings");
     assert_error(&client.refresh(&earlier.refresh).await, 400, "invalid_grant");
     app.advance(600);
@@ -198,7 +200,8 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
 async fn who_admits_addresses_domains_and_groups() {
     let (app, client, mut browser) = portal().await;
     let admin = &app.services().admin;
-    admin.set_group(&ADA, &"staff".parse().expect("a group name"), true).await.expect("an account");
+    admin.add_to_group(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
+    create_group(&app, "payroll").await;
     for (who, is_admitted) in [
         (ADA, true),
         ("@example.org", true),
@@ -207,7 +210,7 @@ async fn who_admits_addresses_domains_and_groups() {
         ("@example.net", false),
         ("group:payroll", false),
     ] {
-        let fields = ApplicationFields { who: vec![who.into()], ..settings("Wiki") };
+        let fields = ApplicationFields { who: Some(vec![who.into()]), ..settings("Wiki") };
         admin.change_application("Wiki", &fields).await.expect("valid settings");
         if is_admitted {
             client.code(&mut browser, &[]).await;

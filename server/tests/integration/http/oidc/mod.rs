@@ -1,6 +1,6 @@
 //! The OpenID provider, as applications, browsers and operators use it.
 
-mod client;
+pub mod client;
 mod conformance;
 mod console;
 mod holes;

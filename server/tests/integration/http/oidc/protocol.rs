@@ -1,6 +1,6 @@
 //! What real clients send and expect, the headers that browsers act on, and bad input.
 
-use postern_app::oidc::{Application, ApplicationFields, Source};
+use postern_app::applications::ApplicationFields;
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -10,7 +10,7 @@ use testkit::wait::until;
 
 use super::client::{
     ALL_SCOPES, AUTHORIZE, Client, DISCOVERY, JWKS, LOGOUT, PKCE, Pairs, REVOKE, TOKEN, USERINFO, VERIFIER,
-    assert_error, assert_error_page, click, navigate, portal, portal_on, settings, text, url,
+    assert_error, assert_error_page, click, declare, navigate, portal, portal_on, settings, text, url,
 };
 use crate::http::accounts::{ADA, Owner, codes_sent_to, forms, pass_email_step_on, signed_in, wait_for_code};
 
@@ -83,7 +83,8 @@ async fn redirect_uris_of_web_and_native_applications_work_unchanged() {
     .into_iter()
     .enumerate()
     {
-        let fields = ApplicationFields { redirect_uris: vec![registered.into()], ..settings(&format!("App {index}")) };
+        let fields =
+            ApplicationFields { redirect_uris: Some(vec![registered.into()]), ..settings(&format!("App {index}")) };
         let redirect_uri = requested.unwrap_or(registered).to_owned();
         let client = Client { redirect_uri, ..Client::register_public(&app, fields).await };
         let code = client.code(&mut browser, &PKCE).await;
@@ -100,7 +101,7 @@ async fn user_names_are_unique_and_claims_are_current() {
     let root = client.sign_in(&mut signed_in(&app, "root@example.org").await, &[ALL_SCOPES]).await;
     assert_eq!(root.claims["preferred_username"], "user", "applications give rights to some names");
     assert_eq!(first.claims["groups"], json!([]));
-    app.services().admin.set_group(&ADA, &"staff".parse().expect("a group name"), true).await.expect("an account");
+    app.services().admin.add_to_group(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
     assert_eq!(client.userinfo(&first.access).await.expect(200)["groups"], json!(["staff"]));
     let second = client.renew(&first).await;
     assert_eq!(second.claims["groups"], json!(["staff"]));
@@ -120,8 +121,7 @@ async fn client_credentials_are_accepted_in_any_place_if_they_agree() {
     let id = "notes";
     let secret = "a+b/c=d%41:e 0123456789";
     let encoded = "a%2Bb%2Fc%3Dd%2541%3Ae+0123456789";
-    let valid = settings("Notes").validate().expect("valid settings");
-    app.services().oidc.replace_configured(vec![Application::new(id.into(), Some(secret), Source::ConfigFile, valid)]);
+    declare(&app, id, Some(secret), settings("Notes"));
     let client = Client::new(app.api_client(), id, secret);
     let mut code = client.code(&mut browser, &[]).await;
     // The refusals come first: they must not use up the code.

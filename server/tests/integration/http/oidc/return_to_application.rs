@@ -1,7 +1,7 @@
 //! A sign-in ends in the application, whichever way the person takes and however long it lasts.
 
+use postern_app::applications::ApplicationFields;
 use postern_app::email::CodeForm;
-use postern_app::oidc::ApplicationFields;
 use postern_core::testing::Authenticator;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -93,7 +93,7 @@ async fn page_that_was_open_for_an_hour_ends_at_the_start_page_of_the_applicatio
 async fn native_application_gets_its_response_after_an_hour() {
     let (app, _, _) = portal().await;
     for (name, uri) in [("Photos", "app.photos:/callback"), ("Terminal", "http://127.0.0.1/callback")] {
-        let fields = ApplicationFields { redirect_uris: vec![uri.to_owned()], ..settings(name) };
+        let fields = ApplicationFields { redirect_uris: Some(vec![uri.to_owned()]), ..settings(name) };
         let client = Client::register_public(&app, fields).await;
         let mut browser = app.browser();
         let page = client.authorize(&mut browser, &PKCE).await;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use futures::future::join_all;
 use postern_app::admin::AuditQuery;
+use postern_app::applications::ApplicationFields;
 use postern_app::audit::Action;
-use postern_app::oidc::ApplicationFields;
 use postern_core::testing::Authenticator;
 use reqwest::StatusCode;
 use testkit::app::{Backend, TestApp};
@@ -13,8 +13,8 @@ use testkit::on_each_store;
 use testkit::wait::until;
 
 use super::client::{
-    ALL_SCOPES, Client, LOGOUT, LogoutReceiver, REVOKE, SIGNED_OUT, SILENT, assert_error, navigate, portal, portal_on,
-    settings, url,
+    ALL_SCOPES, Client, LOGOUT, LogoutReceiver, REVOKE, SIGNED_OUT, SILENT, assert_error, create_group, navigate,
+    portal, portal_on, settings, url,
 };
 use super::levels::verify_key;
 use crate::http::accounts::{ADA, GRACE, Owner, emailed_link, forms, pass_email_step, signed_in, wait_for_code};
@@ -55,7 +55,7 @@ impl Cause {
         match self {
             Self::Disabled => admin.disable(&address).await.expect("an account"),
             Self::LeftGroup => {
-                admin.set_group(&address, &"staff".parse().expect("a group name"), false).await.expect("an account");
+                admin.remove_from_group(&address, &"staff".parse().expect("a group name")).await.expect("an account");
             }
             Self::Reported => {
                 let mut browser = app.browser();
@@ -78,7 +78,8 @@ impl Cause {
 async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
     let (app, _, mut ada) = portal().await;
     let receiver = LogoutReceiver::start().await;
-    let fields = ApplicationFields { who: vec!["group:staff".into(), ADA.into()], ..receiver.settings("Notes") };
+    create_group(&app, "staff").await;
+    let fields = ApplicationFields { who: Some(vec!["group:staff".into(), ADA.into()]), ..receiver.settings("Notes") };
     let client = Client::register(&app, fields).await;
     let mut bystander = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
     for cause in Cause::ALL {
@@ -87,7 +88,7 @@ async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
         let address = format!("{cause:?}@example.org").to_lowercase();
         let mut owner = Owner::sign_up(&app, &address).await;
         let staff = "staff".parse().expect("a group name");
-        app.services().admin.set_group(&address, &staff, true).await.expect("an account");
+        app.services().admin.add_to_group(&address, &staff).await.expect("an account");
         let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
         let code = client.code(&mut owner.browser, &[]).await;
         cause.apply(&app, &mut owner, &address).await;
@@ -319,8 +320,8 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     app.services().upkeep.catch_up().await.expect("a store");
     for stricter in [
-        ApplicationFields { level: "2".into(), ..receiver.settings("Notes") },
-        ApplicationFields { who: vec![GRACE.into()], ..receiver.settings("Notes") },
+        ApplicationFields { level: Some(2), ..receiver.settings("Notes") },
+        ApplicationFields { who: Some(vec![GRACE.into()]), ..receiver.settings("Notes") },
     ] {
         app.services().admin.change_application("Notes", &stricter).await.expect("valid settings");
         client.assert_revoked(&tokens).await;
@@ -334,7 +335,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
 async fn wait_for_refusal(app: &TestApp, status: &str) {
     app.services().upkeep.catch_up().await.expect("a store");
     until("the failure is shown to operators", async || {
-        let (_, refusals) = app.services().admin.application("Notes").await.expect("an application");
+        let refusals = app.services().admin.application("Notes").await.expect("an application").refusals;
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))
     })
     .await;
