@@ -11,6 +11,7 @@ use utoipa::IntoParams;
 
 use super::error::{AdminRefusal, Result};
 use super::service::AdminService;
+use crate::applications::{Application, Source};
 use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
 use crate::import::non_blank;
 use crate::users::Coverage;
@@ -186,9 +187,14 @@ impl AdminService {
         if action.as_deref().is_some_and(|name| !Action::ALL.iter().any(|action| action.is_selected_by(name))) {
             return Err(AdminRefusal::invalid("action").into());
         }
+        let catalog = self.registry.current().await?;
+        let application = given(&query.application).map(|text| text.to_lowercase()).map(|text| {
+            let stored = catalog.application_at(&text).filter(|application| application.source == Source::Store);
+            stored.map_or(text, Application::audit_name)
+        });
         Ok(AuditFilter {
             account,
-            application: given(&query.application).map(|name| name.to_lowercase()),
+            application,
             action,
             since: time(&query.since, "since", "00:00:00")?,
             until: time(&query.until, "until", "23:59:59.999")?,

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 
 use super::error::{AdminRefusal, MAX_GROUPS, Result};
 use super::service::{AccountRef, AdminService, account_mut};
-use crate::applications::{Application, Catalog, Groups, InvalidField, checked_description};
+use crate::applications::{Application, Catalog, Groups, checked_description};
 use crate::audit::Action;
 use crate::import::quoted;
 
@@ -59,9 +59,7 @@ impl GroupFields {
         match self.description.as_deref().map(str::trim) {
             None => Ok(current),
             Some("") => Ok(None),
-            Some(text) => {
-                checked_description(text).map(Some).ok_or(AdminRefusal::InvalidApplication(InvalidField::Description))
-            }
+            Some(text) => checked_description(text).map(Some).ok_or_else(|| AdminRefusal::invalid("description")),
         }
     }
 }
@@ -191,7 +189,7 @@ impl AdminService {
             }
             let group = find_group(&all, name)?;
             let ids = &mut account_mut(&mut edit.user)?.groups;
-            ids.retain(|id| *id != group.id && all.name(*id).is_some());
+            ids.retain(|id| *id != group.id && !all.is_deleted(*id));
             if change != Membership::Leave {
                 if ids.len() >= MAX_MEMBERSHIPS {
                     return Err(AdminRefusal::TooMany.into());

@@ -36,9 +36,10 @@ impl Principal {
     /// Returns `None` unless the user is an account.
     ///
     /// # Errors
-    /// Fails if its address is unreadable.
+    /// Fails if its address or one of its groups is unreadable.
     pub fn of(user: &User, groups: &Groups, settings: &Settings) -> Result<Option<Self>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
+        groups.check_readable(&account.groups)?;
         let email = user.find_by_kind(&email_code::KIND).filter(|_| user.has_proved_address());
         let usable = user.factors.iter().filter(|factor| factor.confirmed_at.is_some());
         let has_second_factor = assurance::requires_second_factor(user);
@@ -108,7 +109,7 @@ impl Principal {
         // Whoever reaches the level can also verify a factor again, so freshness is no obstacle.
         let level = rule.level.max(self.minimum_level);
         let rule = Requirement { level, max_age: None, members: rule.members.clone(), otherwise: None };
-        match self.check(&rule, Level::for_app_password(self.reachable_level), &[], now) {
+        match self.check(&rule, Level::capped(self.reachable_level), &[], now) {
             Ok(()) => AccessVerdict::Allowed { level },
             Err(Shortfall::Mailbox) => AccessVerdict::MailboxNotVerified,
             Err(_) => AccessVerdict::LevelTooLow { level, reachable: self.reachable_level },

@@ -47,7 +47,8 @@ pub struct ApplicationFields {
     pub who: Option<Vec<String>>,
     /// The minimum level, 1 to 3. Default: 2.
     pub level: Option<u8>,
-    /// The day (UTC) or time at which a stricter `level` starts. Without it, `level` applies at once.
+    /// The day (UTC) or time at which a stricter `level` starts. Without it, `level` applies at once. An empty text
+    /// without a `level` cancels the stricter level.
     pub level_from: Option<String>,
     /// Within how many seconds a factor must have been verified. Default: 0, which sets no limit.
     pub fresh: Option<u64>,
@@ -192,7 +193,11 @@ impl ApplicationFields {
     /// # Errors
     /// Names the first invalid field. The kind of connection cannot be changed.
     pub fn change(&self, current: &Application, now: Timestamp) -> Result<Application, InvalidField> {
-        let fields = self.clone().or(current.into());
+        let mut fields = self.clone().or(current.into());
+        if self.level.is_none() && non_blank(fields.level_from.as_ref()).is_none() {
+            // Removing the date must not start the stricter level.
+            fields.level = Some(current.requirement.level);
+        }
         let connection = match &current.connection {
             Connection::OpenId(openid) => Connection::OpenId(fields.openid(openid.secret, openid.previous_secret)?),
             Connection::ReverseProxy(_) => Connection::ReverseProxy(fields.proxy()?),

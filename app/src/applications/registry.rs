@@ -18,9 +18,13 @@ use super::groups::Groups;
 use super::tables::{self, DeclaredApplication, DeclaredApplications};
 use crate::audit::{Action, Actor, AuditEvent, AuditLog};
 use crate::backend::Backend;
+use crate::users::tables::DELETIONS_LIMITS;
 
 /// How long a catalog is used without asking the store. The server refreshes it more often, so that no request has to.
 const MAX_AGE: Duration = Duration::from_secs(2);
+
+/// For how long a restore knows that a group was deleted. It is the same for accounts.
+const TOMBSTONE_RETENTION: Duration = DELETIONS_LIMITS.0;
 
 /// How many changes to the configuration files are audited in one commit.
 const EVENTS_PER_COMMIT: usize = 200;
@@ -124,15 +128,17 @@ impl Registry {
     /// Applies and audits changed configuration files.
     ///
     /// # Errors
-    /// Fails, and changes nothing, if they would close a stored host or the store is unavailable.
+    /// Fails, and changes nothing, if they would close a stored host that is open, or the store is unavailable.
     pub async fn reload(&self, declarations: Declarations) -> Result<(), ReloadError> {
         if *self.last_known().declarations == declarations {
             return Ok(());
         }
-        let stored = Arc::clone(&self.refresh().await?.stored);
+        let current = self.refresh().await?;
+        let stored = Arc::clone(&current.stored);
         let changed = Catalog::new(Arc::new(declarations.clone()), stored, &self.backend.settings, self.backend.now());
         for application in changed.applications() {
-            if let Some((host, problem)) = changed.host_problems(application).first() {
+            let known = current.host_problems(application);
+            if let Some((host, problem)) = changed.host_problems(application).iter().find(|it| !known.contains(it)) {
                 return Err(ReloadError::Host {
                     application: application.name.clone(),
                     problem: problem.describe(host),
@@ -207,13 +213,14 @@ impl Registry {
     }
 
     pub(crate) fn put_group(&self, tx: &mut Transaction<'_>, group: &Group) -> Result<(), InternalError> {
-        tx.put(&tables::group(group.id), group, None)?;
+        tx.put(&tables::group(group.id), &Some(group.clone()), None)?;
         self.mark_changed(tx)
     }
 
-    /// Deletes a group. Its id stays in the accounts of its members, where it no longer means anything.
+    /// Deletes a group. Its id stays in the accounts of its members, where it no longer means anything. The
+    /// tombstone keeps a restore from giving it a meaning again.
     pub(crate) fn delete_group(&self, tx: &mut Transaction<'_>, id: GroupId) -> Result<(), InternalError> {
-        tx.delete(&tables::group(id));
+        tx.put(&tables::group(id), &None, Some(tx.now + TOMBSTONE_RETENTION))?;
         self.mark_changed(tx)
     }
 
@@ -244,8 +251,14 @@ async fn load(backend: &Backend) -> Result<StoredRecords, InternalError> {
     let mut groups = Groups::default();
     for (position, record) in backend.store.range_all(tables::groups(), now).await? {
         let Ok(id) = position.parse() else { continue };
-        let group = backend.records.open(&tables::group(id), &record.value);
-        InternalError::skip_unreadable(group.map(Some))?.into_iter().for_each(|group| groups.insert(group));
+        match backend.records.open(&tables::group(id), &record.value) {
+            Ok(Some(group)) => groups.insert(group),
+            Ok(None) => {}
+            Err(error) => {
+                tracing::error!(%error, group = %id, "skipped an unreadable group");
+                groups.insert_unreadable(id);
+            }
+        }
     }
     stored.groups = Arc::new(groups);
     for (id, record) in backend.store.range_all(tables::applications(), now).await? {

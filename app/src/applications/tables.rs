@@ -57,8 +57,8 @@ pub(super) fn applications() -> IndexRange {
     first_page(APPLICATIONS)
 }
 
-/// A group.
-pub(crate) fn group(id: GroupId) -> RecordKey<Group> {
+/// A group, or `None` as the tombstone of a deleted one.
+pub(crate) fn group(id: GroupId) -> RecordKey<Option<Group>> {
     RecordKey::ordered(slot(), GROUPS, id)
 }
 

@@ -223,7 +223,7 @@ impl Gate {
                 return Ok(None);
             }
         }
-        let level = Level::for_app_password(level);
+        let level = Level::capped(level);
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             // After a conflict or on a full disk, a later request updates the time.

@@ -23,8 +23,8 @@ impl Level {
         Self(self.0.min(strength.level()))
     }
 
-    /// Returns the level granted by an app password, capped at 3.
-    pub const fn for_app_password(level: u8) -> Self {
+    /// Returns the level of this number, or 3 if it is higher.
+    pub const fn capped(level: u8) -> Self {
         Self(if level < 3 { level } else { 3 })
     }
 
@@ -63,7 +63,7 @@ mod tests {
 
     #[test]
     fn app_password_level_is_capped_at_3() {
-        assert_eq!([1, 2, 3, 4].map(|level| Level::for_app_password(level).number()), [1, 2, 3, 3]);
+        assert_eq!([1, 2, 3, 4].map(|level| Level::capped(level).number()), [1, 2, 3, 3]);
     }
 
     #[test]

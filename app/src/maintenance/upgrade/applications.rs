@@ -60,7 +60,7 @@ impl Groups {
 
     pub fn write(self, output: &mut Output<'_>) -> Result<(), InternalError> {
         let mut groups = self.0.into_iter().map(|(name, id)| Group { id, name, description: None });
-        groups.try_for_each(|group| output.put(&tables::group(group.id), &group, None))
+        groups.try_for_each(|group| output.put(&tables::group(group.id), &Some(group), None))
     }
 }
 

@@ -309,7 +309,7 @@ fn unproved_address_meets_no_requirement() {
         groups: &["staff".parse().expect("a name")],
         mailbox_verified_at: None,
         has_second_factor: false,
-        level: Level::for_app_password(2),
+        level: Level::capped(2),
         proofs: &proofs,
     };
     let proved = SessionProofs { mailbox_verified_at: Some(now), ..unproved };
