@@ -1,6 +1,7 @@
 //! Integration tests that use an in-memory store and a manual clock.
 
 mod accounts;
+mod applications;
 mod architecture;
 mod clients;
 mod harness;

@@ -1,7 +1,7 @@
 //! Account use cases: sign-in, account management and notifications.
 
-mod applications;
-mod setup;
+pub mod applications;
+pub mod setup;
 
 mod activity;
 mod address;
@@ -29,7 +29,7 @@ mod purposes;
 mod rebuild;
 mod recovery;
 mod reports;
-mod roles;
+pub mod roles;
 mod sessions;
 mod several_apps;
 mod sign_in;

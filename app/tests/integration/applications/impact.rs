@@ -1,0 +1,98 @@
+//! Whom a change to an application affects, as a dry run says before it is made.
+
+use postern_app::admin::{AdminRefusal, AffectedPeople, Impact};
+use postern_app::users::Invitee;
+use postern_core::model::Language;
+use serde_json::{Value, json};
+
+use super::setup::{CAROL, add, change_wiki, fields, group, member, portal};
+use crate::accounts::setup::{BOB, with_key};
+use crate::harness::{ResultExt, TestApp};
+
+/// Returns a portal whose wiki admits everyone at level 1. Ada has a security key, Bob an authenticator app, and Carol
+/// only her mailbox. Dan is disabled, and Ida is invited. Bob and Carol are in the group `it`.
+async fn organisation() -> TestApp {
+    let app = portal().await;
+    let admin = &app.portal.admin;
+    with_key(&app).await;
+    member(&app, BOB, &["it"]).await.enrol_totp().await;
+    member(&app, CAROL, &["it"]).await;
+    member(&app, "dan@example.org", &[]).await;
+    admin.disable(&"dan@example.org").await.done();
+    admin.invite(Invitee::new("ida@example.org".parse().expect("an address"), Language::default())).await.done();
+    add(&app, json!({})).await.done();
+    app
+}
+
+async fn preview(app: &TestApp, settings: Value) -> Impact {
+    app.portal.admin.preview_change("Wiki", &fields(settings)).await.done().impact
+}
+
+/// Returns the local parts of those who lose access, who have to add a factor, and who gain access.
+fn affected(impact: &Impact) -> [String; 3] {
+    [&impact.lose_access, &impact.need_factor, &impact.gain_access].map(|AffectedPeople { total, items }| {
+        assert_eq!(*total, items.len());
+        items.iter().filter_map(|person| person.address.split('@').next()).collect::<Vec<_>>().join(" ")
+    })
+}
+
+#[tokio::test]
+async fn change_of_who_lists_those_who_lose_and_gain_access() {
+    let app = organisation().await;
+    let impact = preview(&app, json!({ "who": ["group:it"] })).await;
+    assert_eq!(affected(&impact), ["ada.byron ida", "", ""]);
+    assert_eq!(change_wiki(&app, json!({ "who": ["group:it"] })).await.done().impact, impact);
+    assert_eq!(affected(&preview(&app, json!({ "who": ["@example.org"] })).await), ["bob", "", "ada.byron ida"]);
+}
+
+#[tokio::test]
+async fn stricter_level_lists_those_who_have_to_add_a_factor() {
+    let app = organisation().await;
+    assert_eq!(affected(&preview(&app, json!({ "level": 2 })).await), ["", "carol", ""]);
+    assert_eq!(affected(&preview(&app, json!({ "level": 3 })).await), ["", "bob carol", ""]);
+    assert_eq!(
+        affected(&preview(&app, json!({ "level": 3, "level_from": "2002-01-01" })).await),
+        ["", "bob carol", ""]
+    );
+    assert_eq!(affected(&preview(&app, json!({ "level": 3, "who": [BOB] })).await), ["ada.byron carol ida", "bob", ""]);
+}
+
+#[tokio::test]
+async fn new_path_rule_lists_those_whom_it_affects_with_its_url() {
+    let app = organisation().await;
+    let impact = preview(&app, json!({ "paths": [{ "path": "/admin", "who": ["group:it"], "level": 2 }] })).await;
+    assert_eq!(affected(&impact), ["ada.byron ida", "carol", ""]);
+    assert_eq!(impact.need_factor.items[0].urls, ["https://wiki.example.org/admin"]);
+    let for_one_method = json!({ "paths": [{ "path": "/pages", "methods": ["DELETE"], "who": ["group:it"] }] });
+    assert_eq!(affected(&preview(&app, for_one_method).await), ["ada.byron ida", "", ""]);
+}
+
+#[tokio::test]
+async fn change_to_an_openid_application_lists_the_same_people() {
+    let app = organisation().await;
+    let admin = &app.portal.admin;
+    let uri = "https://forge.example.org/callback";
+    let forge = json!({ "name": "Forge", "redirect_uris": [uri], "who": ["everyone"], "level": 1 });
+    admin.register_application(&fields(forge)).await.done();
+    let change = admin.preview_change("Forge", &fields(json!({ "who": ["group:it"], "level": 2 }))).await.done();
+    assert_eq!(affected(&change.impact), ["ada.byron ida", "carol", ""]);
+}
+
+#[tokio::test]
+async fn change_of_the_name_affects_nobody() {
+    let app = organisation().await;
+    assert_eq!(preview(&app, json!({ "name": "Handbook" })).await, Impact::default());
+}
+
+#[tokio::test]
+async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
+    let app = organisation().await;
+    let admin = &app.portal.admin;
+    let before = app.store.records();
+    let change = admin.preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
+    assert_eq!((change.saved, change.application.level), (false, 3));
+    let misspelt = admin.preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
+    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup(group("staf")));
+    assert_eq!(app.store.records(), before);
+    assert_eq!(admin.application("Wiki").await.done().application.level, 1);
+}

@@ -1,0 +1,129 @@
+//! Fixtures for applications behind the gate.
+
+use std::time::Duration;
+
+use postern_app::admin::{self, ApplicationChange, ApplicationCredentials, AuditQuery, GroupFields};
+use postern_app::applications::{ApplicationFields, Declarations, GateSettings};
+use postern_app::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
+use postern_core::model::{GroupName, Network};
+use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
+use serde_json::{Value, json};
+
+use crate::harness::{ResultExt, TestApp, Visitor};
+
+pub const WIKI: &str = "https://wiki.example.org/";
+pub const CAROL: &str = "carol@example.org";
+pub const SECOND: Duration = Duration::from_secs(1);
+
+/// What the gate says about a request.
+pub type Outcome = Result<(), GateRefusal>;
+
+pub const ADMITTED: Outcome = Ok(());
+pub const NOT_LISTED: Outcome = Err(GateRefusal::Session(Shortfall::Account));
+pub const NEEDS_LEVEL_2: Outcome = Err(GateRefusal::Session(Shortfall::Level(2)));
+
+/// Returns a portal with the cookie domain `example.org`, and no rules.
+pub async fn portal() -> TestApp {
+    with_file(TestApp::open().await, &[])
+}
+
+/// Gives an instance the [`file`] with which it has started.
+pub fn with_file(app: TestApp, rules: &[(&str, &str)]) -> TestApp {
+    app.portal.applications.declare(file(rules));
+    app
+}
+
+/// Returns a configuration with the cookie domain `example.org`. Each rule is a host, and whom it admits at level 1.
+pub fn file(rules: &[(&str, &str)]) -> Declarations {
+    let rule = |(host, who): &(&str, &str)| Rule {
+        hosts: vec![HostPattern::parse(host).expect(host)],
+        paths: Vec::new(),
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement { members: vec![who.parse().expect(who)], ..Requirement::level(1) }),
+    };
+    let gate = GateSettings {
+        rules: Rules::new(rules.iter().map(rule).collect()),
+        cookie_domains: vec!["example.org".to_owned()],
+        ..GateSettings::default()
+    };
+    Declarations { gate, applications: Vec::new() }
+}
+
+/// Reads settings as the admin API takes them.
+pub fn fields(settings: Value) -> ApplicationFields {
+    serde_json::from_value(settings).expect("settings")
+}
+
+/// Stores an application. What `settings` leave out is that of "Wiki", which admits everyone at level 1.
+pub async fn add(app: &TestApp, mut settings: Value) -> admin::Result<ApplicationCredentials> {
+    let defaults = [
+        ("name", json!("Wiki")),
+        ("hosts", json!(["wiki.example.org"])),
+        ("who", json!(["everyone"])),
+        ("level", json!(1)),
+    ];
+    for (name, default) in defaults {
+        settings.as_object_mut().expect("an object").entry(name).or_insert(default);
+    }
+    app.portal.admin.register_application(&fields(settings)).await
+}
+
+pub async fn change_wiki(app: &TestApp, settings: Value) -> admin::Result<ApplicationChange> {
+    app.portal.admin.change_application("Wiki", &fields(settings)).await
+}
+
+pub fn group(name: &str) -> GroupName {
+    name.parse().expect(name)
+}
+
+pub fn named(name: &str) -> GroupFields {
+    GroupFields { name: Some(name.to_owned()), description: None }
+}
+
+/// Signs in with an email code, and adds the new account to groups.
+pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
+    let browser = app.visitor().await.sign_in(address).await;
+    for name in groups {
+        app.portal.admin.add_to_group(&address, &group(name)).await.done();
+    }
+    browser
+}
+
+/// Returns the gate cookie that a browser gets on its way to a URL. It is empty if the URL is public.
+pub async fn pass(browser: &Visitor, url: &str) -> gate::Result<String> {
+    let portal = &browser.app.portal;
+    let state = portal.users.load_session_state(&browser.context).await.done();
+    let target: Target = url.parse().expect(url);
+    let cookie = portal.gate.issue_pass(&target, &Method::get(), &state, browser.context.network).await?;
+    Ok(cookie.map(|cookie| cookie.value).unwrap_or_default())
+}
+
+/// Asks the gate about a request, as a proxy does.
+pub async fn check(app: &TestApp, method: &str, url: &str, passes: &[&str]) -> gate::Result<Identity> {
+    let target: Target = url.parse().expect(url);
+    let method = Method::parse(method).expect(method);
+    app.portal.gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
+}
+
+pub fn outcome<T>(result: gate::Result<T>) -> Outcome {
+    result.map(drop).map_err(|error| match error {
+        UseCaseError::Refused(refusal) => refusal,
+        UseCaseError::InternalError(error) => panic!("{error}"),
+    })
+}
+
+/// Gets a gate cookie for a URL, and requests the URL with it.
+pub async fn open(browser: &Visitor, url: &str) -> Outcome {
+    let result = match pass(browser, url).await {
+        Ok(pass) => check(&browser.app, "GET", url, &[&pass]).await,
+        Err(error) => Err(error),
+    };
+    outcome(result)
+}
+
+/// Returns the audit events of a kind, oldest first. Each is its action, followed by its application or its detail.
+pub async fn audited(app: &TestApp, kind: &str) -> Vec<String> {
+    let query = AuditQuery { action: Some(kind.to_owned()), ..AuditQuery::default() };
+    let events = app.portal.admin.audit_events(&query, None).await.done().items.into_iter().rev();
+    events.map(|event| format!("{} {}", event.action, event.application.or(event.detail).unwrap_or_default())).collect()
+}
