@@ -4,6 +4,7 @@
 //! that of the current version, run
 //! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::current`. Never change a released folder.
 
+mod applications;
 mod organisation;
 mod upgrade;
 

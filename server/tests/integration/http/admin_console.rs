@@ -170,7 +170,7 @@ async fn console_pages_and_forms_allow_exactly_their_roles() {
     }
 }
 
-async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
+pub async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
     let mut client = app.api_client();
     let path = format!("/api/v1/admin{path}");
     let request = client.request(method.clone(), &path).bearer_auth(token);

@@ -8,8 +8,10 @@ mod clients;
 mod custodians;
 mod disk;
 mod doctor;
+mod groups;
 mod organisation;
 mod progress;
+mod stored_apps;
 
 use std::io::{Read, Write as _};
 use std::os::unix::fs::PermissionsExt;

@@ -9,3 +9,4 @@ mod levels;
 mod protocol;
 mod return_to_application;
 mod revocation;
+mod settings;

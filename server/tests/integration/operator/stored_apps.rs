@@ -1,0 +1,102 @@
+//! `postern apps`: applications behind a proxy, the settings of OpenID clients, and changes with their dry runs.
+
+use testkit::operator::Postern;
+
+/// Returns a portal that can have applications behind a proxy. Ada's account has a TOTP factor.
+pub async fn portal() -> Postern {
+    let mut postern = Postern::embedded().await.with_account().await;
+    for (name, value) in [
+        ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
+        ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
+    ] {
+        postern.process.set(name, value);
+    }
+    postern
+}
+
+/// Runs a command line, in which single quotes group words. Asserts its exit code, and that its output has all `parts`.
+/// Returns the output, with single spaces between its words.
+#[track_caller]
+pub fn expect(postern: &Postern, line: &str, status: i32, parts: &[&str]) -> String {
+    let mut args = Vec::new();
+    for (index, text) in line.split('\'').enumerate() {
+        if index % 2 == 1 {
+            args.push(text);
+        } else {
+            args.extend(text.split_whitespace());
+        }
+    }
+    let (actual, output) = postern.run(&args, &[], &[]);
+    let output = output.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(actual == status && parts.iter().all(|part| output.contains(part)), "{line}: {actual}, {output}");
+    output
+}
+
+#[tokio::test]
+async fn application_with_path_rules_is_added_to_a_running_portal() {
+    let postern = portal().await.running();
+    let add = "apps add Wiki --host wiki.example.org --path '/assets public' --path '/admin level=3 fresh=10m'";
+    expect(&postern, add, 0, &["Warning: Every account is admitted"]);
+    let settings = [
+        "connection reverse proxy",
+        "last request never",
+        "who everyone level 2 hosts wiki.example.org",
+        "path /assets public path /admin level=3 fresh=10m",
+        "Last refusals none",
+    ];
+    expect(&postern, "apps show wiki", 0, &settings);
+    expect(&postern, "apps list", 0, &["Wiki - 2 everyone store wiki.example.org"]);
+    expect(&postern, "gate check ada@example.org https://wiki.example.org/", 0, &[]);
+    expect(&postern, "gate check ada@example.org https://wiki.example.org/admin", 1, &["level 3"]);
+    expect(&postern, "apps update Wiki --path ''", 0, &["Saved."]);
+    expect(&postern, "gate check ada@example.org https://wiki.example.org/admin", 0, &[]);
+}
+
+#[tokio::test]
+async fn mistake_in_a_new_application_is_refused_with_the_reason() {
+    let postern = portal().await;
+    expect(&postern, "apps add Wiki --host wiki.example.net", 1, &["gate.cookie_domains"]);
+    expect(&postern, "apps add Wiki --host wiki.example.org --group staf", 1, &["There is no group staf"]);
+    expect(&postern, "apps add Wiki --host wiki.example.org --path '/admin levle=3'", 2, &["levle=3"]);
+    expect(&postern, "apps add Wiki --host wiki.example.org --redirect-uri https://wiki.example.org/", 2, &["--host"]);
+    expect(&postern, "apps show Wiki", 1, &["no such application"]);
+}
+
+#[tokio::test]
+async fn dry_run_names_those_who_are_affected_and_a_level_can_start_later() {
+    let postern = portal().await;
+    expect(&postern, "apps add Wiki --host wiki.example.org", 0, &[]);
+    let loses = ["Lose access: 1 ada@example.org", "Have to add a factor: nobody", "nothing was changed"];
+    expect(&postern, "apps update Wiki --who @example.net --dry-run", 0, &loses);
+    let needs_factor = ["Lose access: nobody", "Have to add a factor: 1 ada@example.org", "nothing was changed"];
+    expect(&postern, "apps update Wiki --level 3 --dry-run", 0, &needs_factor);
+    expect(&postern, "apps show Wiki", 0, &["who everyone level 2 hosts"]);
+
+    expect(&postern, "apps update Wiki --level 3 --from 2001-01-01", 1, &["from"]);
+    expect(&postern, "apps update Wiki --level 3 --from 2099-03-22", 0, &["Have to add a factor: 1", "Saved."]);
+    expect(&postern, "apps show Wiki", 0, &["level 2, and 3 from 2099-03-22T00:00:00Z"]);
+    expect(&postern, "gate check ada@example.org https://wiki.example.org/", 0, &[]);
+}
+
+#[tokio::test]
+async fn http_needs_its_switch_and_doctor_lists_it() {
+    let postern = portal().await;
+    let add = "apps add Photos --redirect-uri http://192.168.1.50:2283/auth/login";
+    expect(&postern, add, 1, &["redirect_uris"]);
+    expect(&postern, &format!("{add} --allow-http"), 0, &["client_secret:", "Warning: Redirect URIs may use http"]);
+    let (_, report) = postern.run(&["doctor"], &[], &[]);
+    assert!(report.lines().any(|line| line.contains("Photos") && line.contains("allow_http")), "{report}");
+}
+
+#[tokio::test]
+async fn scopes_lifetime_and_secrets_of_a_client_are_set_and_shown() {
+    let postern = portal().await;
+    let add = "apps add Forge --redirect-uri https://forge.example.org/ --scope groups --refresh-lifetime 90d";
+    expect(&postern, add, 0, &[]);
+    expect(&postern, "apps new-secret Forge", 0, &["client_secret:", "The previous secret still works"]);
+    expect(&postern, "apps remove-previous-secret Forge", 0, &["Done."]);
+    let shown = expect(&postern, "apps show Forge", 0, &["default scopes groups", "refresh lifetime 90d"]);
+    assert!(!shown.contains("previous secret"), "{shown}");
+}
