@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_core::model::Timestamp;
 use postern_core::model::typed_text::display_name;
-use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement};
+use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -256,11 +256,7 @@ impl ApplicationFields {
             upcoming_level: None,
             connection,
         };
-        let rules = application.rules().unwrap_or_default();
-        if let Some((index, _)) = rules.unreachable().first() {
-            let path = rules.iter().nth(*index).and_then(|rule| rule.paths.first());
-            return Err(InvalidField::ShadowedPath(path.map_or_else(|| "/".to_owned(), ToString::to_string)));
-        }
+        check_reachable(&application.rules().unwrap_or_default())?;
         Ok(application)
     }
 
@@ -392,6 +388,21 @@ impl From<&PathRule> for PathRuleFields {
 /// Validates and normalises the description of an application or a group: up to 200 characters on one line.
 pub(crate) fn checked_description(text: &str) -> Option<String> {
     display_name(text, MAX_DESCRIPTION_CHARS).ok()
+}
+
+/// Refuses a path rule that never applies, and one that leaves the application's own settings without effect.
+fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
+    let list: Vec<&Rule> = rules.iter().collect();
+    let is_restricted = |rule: &&Rule| rule.requirement().is_some();
+    for (shadowed, earlier) in rules.unreachable() {
+        match list[shadowed].paths.first() {
+            Some(path) => return Err(InvalidField::ShadowedPath(path.to_string())),
+            // A last rule that makes `/` public protects only the paths before it.
+            None if !is_restricted(&list[earlier]) && list[..earlier].iter().any(is_restricted) => {}
+            None => return Err(InvalidField::ShadowedPath("/".to_owned())),
+        }
+    }
+    Ok(())
 }
 
 fn web_url(text: &str) -> Option<String> {

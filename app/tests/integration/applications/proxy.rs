@@ -102,6 +102,19 @@ async fn public_path_needs_no_sign_in_for_its_methods() {
 }
 
 #[tokio::test]
+async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
+    let app = portal().await;
+    let root = json!({ "path": "/", "public": true });
+    let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/".to_owned())));
+    add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
+    assert_eq!(request_as_stranger(&app, "GET", "/news").await, ADMITTED);
+    assert_eq!(request_as_stranger(&app, "GET", "/news/../admin").await, NEEDS_SIGN_IN);
+    assert_eq!(open(&member(&app, BOB, &[]).await, &wiki("/admin")).await, NOT_LISTED);
+    assert_eq!(open(&member(&app, CAROL, &[]).await, &wiki("/admin")).await, ADMITTED);
+}
+
+#[tokio::test]
 async fn path_rule_that_would_never_apply_is_refused() {
     let app = portal().await;
     let paths = json!([{ "path": "/docs", "public": true }, { "path": "/docs/internal", "level": 2 }]);
