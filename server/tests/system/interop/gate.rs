@@ -19,6 +19,12 @@ pub const ADA: &str = "ada@example.org";
 pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
 pub const GATE_COOKIE: &str = "__Secure-postern-gate";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
+const SETTINGS: [(&str, &str); 4] = [
+    ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+    ("POSTERN_MASTER_KEY", MASTER_KEY),
+    ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
+    ("POSTERN_GATE_COOKIE_DOMAINS", "example.org, example.net"),
+];
 
 const RULES: &str = r#"
 [[rule]]
@@ -43,6 +49,21 @@ allow = "public"
 hosts = "shop.example.net"
 level = 1
 "#;
+
+/// Returns the applications that say what [`RULES`] say.
+fn stored_applications() -> [Value; 3] {
+    let public = |path: &str| json!({ "path": path, "public": true });
+    let admin = json!({ "path": "/admin", "level": 3 });
+    let application = |host: &str, paths: Value| {
+        let who = ["everyone"];
+        json!({ "name": host, "hosts": [host], "who": who, "level": 1, "paths": paths })
+    };
+    [
+        application("wiki.example.org", json!([public("/public"), admin])),
+        application("public.example.org", json!([admin, public("/")])),
+        application("shop.example.net", json!([])),
+    ]
+}
 
 /// Starts an application that echoes each request as JSON and accepts every WebSocket upgrade.
 pub async fn application() -> SocketAddr {
@@ -421,15 +442,19 @@ pub async fn portal() -> (TestApp, NamedTempFile) {
 pub async fn portal_on(backend: Backend) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
-    let settings = [
-        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
-        ("POSTERN_MASTER_KEY", MASTER_KEY),
-        ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
-        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org, example.net"),
-        ("POSTERN_GATE_RULES_FILE", &*file.path().to_string_lossy()),
-    ];
-    let app = TestApp::with(backend, &settings).await;
+    let path = file.path().to_string_lossy().into_owned();
+    let app = TestApp::with(backend, &[&SETTINGS[..], &[("POSTERN_GATE_RULES_FILE", path.as_str())]].concat()).await;
     (app, file)
+}
+
+/// Like [`portal`], with stored applications instead of a rules file.
+pub async fn portal_with_stored_applications() -> TestApp {
+    let app = TestApp::with(Backend::Embedded, &SETTINGS).await;
+    for settings in stored_applications() {
+        let fields = serde_json::from_value(settings).expect("settings");
+        app.services().admin.register_application(&fields).await.expect("valid settings");
+    }
+    app
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -472,5 +497,29 @@ async fn traefik_forwards_only_requests_that_the_gate_allows() {
 #[tokio::test(flavor = "multi_thread")]
 async fn haproxy_forwards_only_requests_that_the_gate_allows() {
     let (app, _rules) = portal().await;
+    check_proxy(&app, &Proxy::haproxy(app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn nginx_forwards_only_requests_that_stored_applications_allow() {
+    let app = portal_with_stored_applications().await;
+    check_proxy(&app, &Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn caddy_forwards_only_requests_that_stored_applications_allow() {
+    let app = portal_with_stored_applications().await;
+    check_proxy(&app, &Proxy::caddy(&tool("caddy-2.11.2/bin/caddy"), app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn traefik_forwards_only_requests_that_stored_applications_allow() {
+    let app = portal_with_stored_applications().await;
+    check_proxy(&app, &Proxy::traefik(app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn haproxy_forwards_only_requests_that_stored_applications_allow() {
+    let app = portal_with_stored_applications().await;
     check_proxy(&app, &Proxy::haproxy(app.address, application().await).await).await;
 }

@@ -5,11 +5,14 @@ use std::net::SocketAddr;
 use std::process::Command;
 
 use futures::{StreamExt as _, stream};
+use postern_app::gate::GateRequest;
+use postern_core::model::Network;
 use postern_core::rules::gate::{Method, Target};
+use testkit::app::TestApp;
 use testkit::browser::raw;
 use testkit::redis::free_port;
 
-use crate::interop::gate::{DEBIAN_NGINX, Proxy, nginx_command, nginx_config, portal};
+use crate::interop::gate::{DEBIAN_NGINX, Proxy, nginx_command, nginx_config, portal, portal_with_stored_applications};
 use crate::interop::scripts_dir;
 
 const PATH_COUNT: usize = 40_000;
@@ -74,18 +77,34 @@ async fn route(server: SocketAddr, path: &str) -> Vec<String> {
     response.lines().filter_map(|line| line.strip_prefix("Area: ")).map(str::to_owned).collect()
 }
 
+/// Returns the paths of a host that the gate allows without a session.
+async fn public_paths<'p>(app: &TestApp, host: &str, paths: &'p BTreeSet<String>) -> BTreeSet<&'p String> {
+    let method = Method::get();
+    let mut public = BTreeSet::new();
+    for path in paths {
+        let Ok(target) = Target::new("https", host, path) else { continue };
+        let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
+        if app.services().gate.check(request).await.is_ok() {
+            public.insert(path);
+        }
+    }
+    public
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn fuzzed_public_paths_never_reach_a_protected_area() {
     let (app, _rules) = portal().await;
-    let rules = app.config().gate.rules;
+    let stored = portal_with_stored_applications().await;
     let paths = generate_paths();
-    let public_paths = |host: &str| -> BTreeSet<&String> {
-        let is_public = |target| rules.requirements(&target, &Method::get()).is_ok_and(|all| all.is_empty());
-        paths.iter().filter(|path| Target::new("https", host, path).is_ok_and(is_public)).collect()
-    };
     // The first host protects only /admin, the second everything but /public.
-    let outside_admin = public_paths("public.example.org");
-    let inside_public = public_paths("wiki.example.org");
+    let outside_admin = public_paths(&app, "public.example.org", &paths).await;
+    let inside_public = public_paths(&app, "wiki.example.org", &paths).await;
+    // Stored applications allow the same paths as the rules file, so what follows holds for both.
+    for (host, expected) in [("public.example.org", &outside_admin), ("wiki.example.org", &inside_public)] {
+        let allowed = public_paths(&stored, host, &paths).await;
+        let differences: Vec<_> = allowed.symmetric_difference(expected).collect();
+        assert!(differences.is_empty(), "{host}: {differences:?}");
+    }
     println!(
         "{PATH_COUNT} paths: {} allowed outside /admin, {} inside /public",
         outside_admin.len(),
