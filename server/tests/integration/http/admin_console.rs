@@ -183,6 +183,7 @@ pub async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body:
 async fn api_routes_allow_exactly_their_roles() {
     let get = &Method::GET;
     let post = &Method::POST;
+    let patch = &Method::PATCH;
     let delete = &Method::DELETE;
     let none = Value::Null;
     let routes = [
@@ -199,6 +200,18 @@ async fn api_routes_allow_exactly_their_roles() {
         (post, "/hardware-tokens/import", "", json!({ "file": format!("TK1,{SEED}") }), MANAGE, 200),
         (get, "/hardware-tokens", "", none.clone(), ALL, 200),
         (delete, "/hardware-tokens/{serial}/holder", "", none.clone(), SUPPORT, 404),
+        (get, "/applications", "", none.clone(), ALL, 200),
+        (post, "/applications", "", json!({ "name": "Chat", "redirect_uris": [REDIRECT_URI] }), MANAGE, 201),
+        (get, "/applications/{application}", "", none.clone(), ALL, 200),
+        (patch, "/applications/{application}", "?dry_run=true", json!({ "level": 3 }), ALL, 200),
+        (patch, "/applications/{application}", "", json!({ "level": 3 }), MANAGE, 200),
+        (post, "/applications/{application}/secrets", "", none.clone(), MANAGE, 201),
+        (delete, "/applications/{application}/secrets/previous", "", none.clone(), MANAGE, 204),
+        (delete, "/applications/{application}", "", none.clone(), MANAGE, 204),
+        (get, "/groups", "", none.clone(), ALL, 200),
+        (post, "/groups", "", json!({ "name": "interns" }), MANAGE, 201),
+        (patch, "/groups/{group}", "", json!({ "description": "Interns" }), MANAGE, 200),
+        (delete, "/groups/{group}", "", none.clone(), MANAGE, 204),
         (get, "/audit/events", "?account=grace.hopper", none.clone(), AUDIT, 200),
         (get, "/audit/export", "?format=csv", none.clone(), AUDIT, 200),
         (get, "/audit/verification", "", none.clone(), AUDIT, 200),
@@ -206,8 +219,10 @@ async fn api_routes_allow_exactly_their_roles() {
     for &role in ALL {
         let (app, mut browser) = portal_with_operator(Some(role)).await;
         let token = create_token(&mut browser, role).await;
+        register_application(&app, "Wiki", false).await;
         for (method, route, query, body, roles, status) in &routes {
             let path = route.replace("{account}", "grace.hopper").replace("{address}", "new@example.org");
+            let path = path.replace("{application}", "Wiki").replace("{group}", "interns");
             let path = path.replace("{serial}", "TK9") + query;
             let response = call(&app, &token, method, &path, body).await;
             assert_eq!(response.status, if roles.contains(&role) { *status } else { 403 }, "{role:?} {method} {path}");
