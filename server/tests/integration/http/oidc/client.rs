@@ -28,6 +28,9 @@ pub const JWKS: &str = "/oidc/jwks";
 pub const REVOKE: &str = "/oidc/revoke";
 pub const LOGOUT: &str = "/oidc/logout";
 
+/// The form with which a person confirms an application and an account.
+pub const CONFIRM: &str = "/forms/oidc/continue";
+
 pub const CALLBACK: &str = "https://wiki.example.org/callback";
 pub const SIGNED_OUT: &str = "https://wiki.example.org/signed-out";
 pub const STATE: &str = "af0ifjsldkj";
@@ -39,6 +42,11 @@ pub const PKCE: [(&str, &str); 2] =
     [("code_challenge", "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM"), ("code_challenge_method", "S256")];
 pub const ALL_SCOPES: (&str, &str) = ("scope", "openid profile email groups offline_access");
 pub const SILENT: (&str, &str) = ("prompt", "none");
+
+/// In seconds.
+pub const MINUTE: u64 = 60;
+pub const HOUR: u64 = 60 * MINUTE;
+pub const DAY: u64 = 24 * HOUR;
 
 /// Selects the link with which the account page goes on to the application.
 pub const CONTINUE_LINK: &str = "a[href^='/oidc/continue']";
@@ -208,6 +216,12 @@ impl Client {
         Self::register(app, ApplicationFields { public: Some(true), ..fields }).await
     }
 
+    /// Registers a command-line program: a public client on loopback.
+    pub async fn register_program(app: &TestApp, fields: ApplicationFields) -> Self {
+        let redirect_uris = Some(vec!["http://127.0.0.1/callback".to_owned()]);
+        Self::register_public(app, ApplicationFields { redirect_uris, ..fields }).await
+    }
+
     /// Returns a copy that sends its requests to another instance.
     pub fn at(&self, address: SocketAddr) -> Self {
         Self { http: self.http.at(address), ..self.clone() }
@@ -273,6 +287,15 @@ impl Client {
     /// Runs the whole flow in a browser that is signed in.
     pub async fn sign_in(&self, browser: &mut Browser, changes: Pairs<'_>) -> Tokens {
         self.finish(&self.authorize(browser, changes).await).await
+    }
+
+    /// Gets a refresh token for a public client in a browser that is signed in, and confirms if the portal asks.
+    pub async fn sign_in_public(&self, browser: &mut Browser) -> Tokens {
+        let mut page = self.authorize(browser, &[PKCE[0], PKCE[1], ALL_SCOPES]).await;
+        if page.has_form(CONFIRM) {
+            page = browser.post(&page, CONFIRM, &[]).await;
+        }
+        self.accept(&self.redeem(&self.code_in(&page), &[VERIFIER]).await).await
     }
 
     /// Redeems the code that a response delivers.
@@ -344,27 +367,40 @@ pub struct LogoutReceiver {
     pub uri: String,
     /// The status of its responses. It keeps only the tokens that it accepts.
     pub status: watch::Sender<StatusCode>,
-    tokens: Mutex<mpsc::UnboundedReceiver<String>>,
-    /// The `sid` of each logout that was expected so far.
-    ended_sessions: Mutex<Vec<Value>>,
+    of_sessions: Mutex<Inbox>,
+    of_accounts: Mutex<Inbox>,
+}
+
+/// The logout tokens of one kind.
+struct Inbox {
+    tokens: mpsc::UnboundedReceiver<String>,
+    /// The `sub` and `sid` of each logout that was expected so far.
+    seen: Vec<[Value; 2]>,
 }
 
 impl LogoutReceiver {
     pub async fn start() -> Self {
         let (status, current) = watch::channel(StatusCode::OK);
-        let (sender, tokens) = mpsc::unbounded_channel();
+        let [(to_sessions, of_sessions), (to_accounts, of_accounts)] = [(); 2].map(|()| {
+            let (sender, tokens) = mpsc::unbounded_channel();
+            (sender, Mutex::new(Inbox { tokens, seen: Vec::new() }))
+        });
         let receive = move |body: String| {
             let form: Fields = form_urlencoded::parse(body.as_bytes()).into_owned().collect();
             let status = *current.borrow();
             if status.is_success() {
-                let _ = sender.send(form["logout_token"].clone());
+                let token = &form["logout_token"];
+                let claims = decode(token.split('.').nth(1).expect("a payload"));
+                let claims: Value = serde_json::from_slice(&claims).expect("JSON");
+                let sender = if claims.get("sid").is_some() { &to_sessions } else { &to_accounts };
+                let _ = sender.send(token.clone());
             }
             std::future::ready(status)
         };
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let uri = format!("http://{}/logout", listener.local_addr().expect("bound"));
         tokio::spawn(axum::serve(listener, axum::Router::new().route("/logout", post(receive))).into_future());
-        Self { uri, status, tokens: Mutex::new(tokens), ended_sessions: Mutex::default() }
+        Self { uri, status, of_sessions, of_accounts }
     }
 
     /// Returns the settings of an application that has this endpoint.
@@ -375,19 +411,31 @@ impl LogoutReceiver {
     /// Waits for the next logout token, and asserts that it is valid and ends the session of `tokens` (OpenID Connect
     /// Back-Channel Logout §2.6). Returns the token.
     pub async fn expect_logout(&self, app: &TestApp, client: &Client, tokens: &Tokens) -> String {
+        self.of_sessions.lock().await.expect(app, client, tokens, &["iss", "aud", "sub", "sid"]).await
+    }
+
+    /// Like [`Self::expect_logout`], for a token without `sid`, which ends all sessions of the account.
+    pub async fn expect_account_logout(&self, app: &TestApp, client: &Client, tokens: &Tokens) {
+        self.of_accounts.lock().await.expect(app, client, tokens, &["iss", "aud", "sub"]).await;
+    }
+}
+
+impl Inbox {
+    /// Returns the next token, which must share the claims of these names with the ID token in `tokens`.
+    async fn expect(&mut self, app: &TestApp, client: &Client, tokens: &Tokens, shared: &[&str]) -> String {
         app.services().upkeep.catch_up().await.expect("a store");
-        let mut ended_sessions = self.ended_sessions.lock().await;
         // A logout is delivered again if the test advanced the clock before the worker had removed its job.
         let (token, header, claims) = loop {
-            let token = within("a logout arrives", self.tokens.lock().await.recv()).await.expect("a token");
+            let token = within("a logout arrives", self.tokens.recv()).await.expect("a token");
             let (header, claims) = verify(&client.get(JWKS).await, &token).expect("a valid signature");
-            if !ended_sessions.contains(&claims["sid"]) {
+            let subject = ["sub", "sid"].map(|name| claims[name].clone());
+            if !self.seen.contains(&subject) {
+                self.seen.push(subject);
                 break (token, header, claims);
             }
         };
-        ended_sessions.push(claims["sid"].clone());
         assert_eq!((text(&header["typ"]), &header["alg"]), ("logout+jwt", &tokens.header["alg"]));
-        for name in ["iss", "aud", "sub", "sid"] {
+        for &name in shared {
             assert_eq!(text(&claims[name]), tokens.claims[name], "{name}");
         }
         assert_eq!(claims["events"], serde_json::json!({ "http://schemas.openid.net/event/backchannel-logout": {} }));

@@ -257,7 +257,8 @@ mod basic {
             app.advance(100);
             assert_error(&other.refresh(&first.refresh).await, 400, "invalid_grant");
             let second = client.renew(&first).await;
-            assert!(second.access != first.access && second.refresh != first.refresh);
+            assert_ne!(second.access, first.access);
+            assert_eq!(second.refresh, first.refresh, "that of a confidential client does not rotate");
             assert_eq!(second.claims["iat"], app.unix_time());
             for name in ["sub", "sid", "auth_time", "acr", "amr", "nonce"] {
                 assert_eq!(second.claims[name], first.claims[name], "{name}");
@@ -305,6 +306,7 @@ async fn discovery_endpoint_verification() {
         "id_token_signing_alg_values_supported": ["RS256", "ES256"],
         "token_endpoint_auth_methods_supported": ["client_secret_basic", "client_secret_post", "none"],
         "code_challenge_methods_supported": ["S256"],
+        "prompt_values_supported": ["none", "login", "select_account"],
         "authorization_response_iss_parameter_supported": true,
         "backchannel_logout_supported": true,
         "backchannel_logout_session_supported": true,

@@ -18,6 +18,7 @@ const LIST: &str = "/admin/applications";
 const REGISTER: &str = "/forms/admin/applications/register";
 const CHANGE: &str = "/forms/admin/applications/change";
 const REPLACE_SECRET: &str = "/forms/admin/applications/replace-secret";
+const REMOVE_PREVIOUS_SECRET: &str = "/forms/admin/applications/remove-previous-secret";
 const REMOVE: &str = "/forms/admin/applications/remove";
 
 async fn console() -> (TestApp, Browser) {
@@ -48,8 +49,9 @@ fn assert_shows(page: &TestResponse, expected: &str) {
 async fn application_is_registered_changed_and_removed_with_audit_events() {
     let (app, mut browser) = console().await;
     let list = browser.open(LIST).await;
-    assert_shows(&list, "OpenID Connect is off");
-    let values = browser.post(&list, REGISTER, &[("name", "Wiki"), ("redirect_uris", CALLBACK)]).await;
+    assert_shows(&list, "There is no application yet.");
+    let fields = [("name", "Wiki"), ("redirect_uris", CALLBACK), ("admits", "everyone")];
+    let values = browser.post(&list, REGISTER, &fields).await;
     let old = pasted(&app, &values);
     assert!(old.secret.len() == 64 && old.secret.bytes().all(|byte| byte.is_ascii_alphanumeric()));
     assert_eq!(old.error(&mut signed_in(&app, GRACE).await, &[SILENT]).await, "interaction_required", "level 2");
@@ -67,6 +69,9 @@ async fn application_is_registered_changed_and_removed_with_audit_events() {
 
     app.advance(1);
     let new = pasted(&app, &browser.post(&page, REPLACE_SECRET, &[]).await);
+    old.renew(&tokens).await;
+    let page = details(&mut browser, &new.id, "").await;
+    assert_shows(&browser.submit(&page, REMOVE_PREVIOUS_SECRET, &[]).await, "The previous secret was removed.");
     assert_error(&old.refresh(&tokens.refresh).await, 401, "invalid_client");
     let tokens = new.renew(&tokens).await;
 
@@ -81,7 +86,7 @@ async fn application_is_registered_changed_and_removed_with_audit_events() {
     assert!(events.iter().all(|event| event.actor.as_deref() == Some("ada.byron")), "{events:?}");
     let mut actions: Vec<_> = events.iter().map(|event| event.action.trim_start_matches("application.")).collect();
     actions.sort_unstable();
-    assert_eq!(actions, ["changed", "opened", "registered", "removed", "secret_replaced"]);
+    assert_eq!(actions, ["changed", "opened", "registered", "removed", "secret_removed", "secret_replaced"]);
 }
 
 #[tokio::test]

@@ -8,13 +8,11 @@ use testkit::on_each_store;
 use testkit::process::Process;
 
 use super::client::{
-    ALL_SCOPES, CALLBACK, Client, JWKS, LOGOUT, LogoutReceiver, PKCE, REVOKE, SILENT, TOKEN, USERINFO, VERIFIER,
+    ALL_SCOPES, CALLBACK, Client, DAY, JWKS, LOGOUT, LogoutReceiver, PKCE, REVOKE, SILENT, TOKEN, USERINFO, VERIFIER,
     decode, navigate, portal, portal_on, settings, text, url, verify,
 };
 use crate::http::accounts::forms;
 use crate::http::demo::verify_email;
-
-const DAY: u64 = 24 * 3600;
 
 fn key_ids(jwks: &Value) -> Vec<&str> {
     jwks["keys"].as_array().expect("a list").iter().map(|key| text(&key["kid"])).collect()

@@ -3,10 +3,15 @@
 pub mod client;
 mod conformance;
 mod console;
+mod devices;
 mod holes;
 mod keys;
+mod leavers;
 mod levels;
+mod native;
 mod protocol;
+mod refresh;
 mod return_to_application;
 mod revocation;
+mod select_account;
 mod settings;

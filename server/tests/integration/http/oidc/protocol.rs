@@ -61,7 +61,7 @@ async fn repeated_empty_and_unknown_scopes_and_parameters_are_tolerated() {
         ("scope=openid+email&scope=groups", "openid email groups"),
         ("scope=+email++unknown+", "openid email"),
         ("scope=&nonce=&max_age=&code_challenge=&prompt=", "openid"),
-        ("approval_prompt=force&prompt=consent+select_account&response_mode=query", "openid"),
+        ("approval_prompt=force&prompt=consent+unknown&response_mode=query", "openid"),
     ] {
         let request = format!("{}&{query}", url(AUTHORIZE, &client.parameters(&[("scope", "")])));
         let code = client.code_in(&navigate(&mut browser, &request).await);
@@ -87,8 +87,7 @@ async fn redirect_uris_of_web_and_native_applications_work_unchanged() {
             ApplicationFields { redirect_uris: Some(vec![registered.into()]), ..settings(&format!("App {index}")) };
         let redirect_uri = requested.unwrap_or(registered).to_owned();
         let client = Client { redirect_uri, ..Client::register_public(&app, fields).await };
-        let code = client.code(&mut browser, &PKCE).await;
-        client.accept(&client.redeem(&code, &[VERIFIER]).await).await;
+        client.sign_in_public(&mut browser).await;
     }
 }
 

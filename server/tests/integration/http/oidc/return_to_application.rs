@@ -10,7 +10,8 @@ use testkit::redis::RedisServer;
 use testkit::wait::until;
 
 use super::client::{
-    AUTHORIZE, Client, LOGOUT, PKCE, SIGNED_OUT, click, destination, navigate, portal, portal_on, settings, url,
+    AUTHORIZE, CONFIRM, Client, LOGOUT, MINUTE, PKCE, SIGNED_OUT, click, destination, navigate, portal, portal_on,
+    settings, url,
 };
 use crate::http::accounts::{
     ADA, Owner, codes_sent_to, emailed_link, forms, pass_email_step_on, pass_totp_step, wait_for_code,
@@ -18,7 +19,6 @@ use crate::http::accounts::{
 use crate::http::accounts_step_up::add_key;
 
 const START_PAGE: &str = "https://wiki.example.org/";
-const MINUTE: u64 = 60;
 
 /// Submits a form that sends a code to Ada. Returns the next page and the code.
 async fn request_code(app: &TestApp, browser: &mut Browser, page: &TestResponse, form: &str) -> (TestResponse, String) {
@@ -98,7 +98,8 @@ async fn native_application_gets_its_response_after_an_hour() {
         let mut browser = app.browser();
         let page = client.authorize(&mut browser, &PKCE).await;
         app.advance(62 * MINUTE);
-        client.code_in(&pass_email_step_on(&app, &mut browser, &page, ADA).await);
+        let question = pass_email_step_on(&app, &mut browser, &page, ADA).await;
+        client.code_in(&browser.post(&question, CONFIRM, &[]).await);
     }
 }
 

@@ -1,11 +1,6 @@
-//! How tokens end, and how they do not: account changes, rotation, revocation and back-channel logout.
+//! How tokens end, and how they do not: account changes, revocation and back-channel logout.
 
-use std::collections::BTreeSet;
-
-use futures::future::join_all;
-use postern_app::admin::AuditQuery;
 use postern_app::applications::ApplicationFields;
-use postern_app::audit::Action;
 use postern_core::testing::Authenticator;
 use reqwest::StatusCode;
 use testkit::app::{Backend, TestApp};
@@ -13,16 +8,13 @@ use testkit::on_each_store;
 use testkit::wait::until;
 
 use super::client::{
-    ALL_SCOPES, Client, LOGOUT, LogoutReceiver, REVOKE, SIGNED_OUT, SILENT, assert_error, create_group, navigate,
-    portal, portal_on, settings, url,
+    ALL_SCOPES, Client, DAY, HOUR, LOGOUT, LogoutReceiver, REVOKE, SIGNED_OUT, SILENT, assert_error, create_group,
+    navigate, portal, portal_on, settings, url,
 };
 use super::levels::verify_key;
 use crate::http::accounts::{ADA, GRACE, Owner, emailed_link, forms, pass_email_step, signed_in, wait_for_code};
 use crate::http::accounts_step_up::add_key;
 use crate::http::helpers::enrol_totp;
-
-const HOUR: u64 = 3600;
-const DAY: u64 = 24 * HOUR;
 
 #[derive(Clone, Copy, Debug)]
 enum Cause {
@@ -34,11 +26,12 @@ enum Cause {
     SignedOut,
     EndedByOtherSession,
     EndedByOperator,
+    DeviceSignedOut,
     Deleted,
 }
 
 impl Cause {
-    const ALL: [Self; 9] = [
+    const ALL: [Self; 10] = [
         Self::Disabled,
         Self::LeftGroup,
         Self::Reported,
@@ -47,6 +40,7 @@ impl Cause {
         Self::SignedOut,
         Self::EndedByOtherSession,
         Self::EndedByOperator,
+        Self::DeviceSignedOut,
         Self::Deleted,
     ];
 
@@ -69,6 +63,10 @@ impl Cause {
                 owner.sign_in_again(app, address).await.post_form(forms::END_OTHERS, &[]).await;
             }
             Self::EndedByOperator => admin.end_all_sessions(&address).await.expect("an account"),
+            Self::DeviceSignedOut => {
+                let device = admin.account(&address).await.expect("an account").devices.remove(0);
+                admin.sign_out_device(&address, device.id.parse().expect("a handle")).await.expect("a device");
+            }
             Self::Deleted => _ = owner.browser.post_form(forms::DELETE, &[("address", address)]).await,
         }
     }
@@ -113,28 +111,6 @@ async fn sign_out_ends_the_tokens_of_its_own_session_in_every_application() {
 }
 
 #[tokio::test]
-async fn refresh_survives_session_timeout_and_later_sign_in_for_30_days() {
-    let (app, client, mut browser) = portal().await;
-    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.advance(HOUR - 1);
-    client.userinfo(&first.access).await.expect(200);
-    app.advance(1);
-    assert_error(&client.userinfo(&first.access).await, 401, "invalid_token");
-    app.advance(DAY - HOUR);
-    assert_eq!(client.error(&mut browser, &[SILENT]).await, "login_required");
-    let tokens = client.renew(&first).await;
-    let account = pass_email_step(&app, &mut browser, ADA).await;
-    assert!(account.text().contains("This session has timed out."), "{}", account.text());
-    app.services().admin.set_display_name(&ADA, "Ada").await.expect("an account");
-    app.services().upkeep.catch_up().await.expect("a store");
-    app.advance(29 * DAY - 1);
-    let last = client.renew(&tokens).await;
-    assert_eq!(last.claims["auth_time"], first.claims["auth_time"]);
-    app.advance(1);
-    client.assert_revoked(&last).await;
-}
-
-#[tokio::test]
 async fn logout_with_expired_id_token_ends_the_tokens_of_a_timed_out_session() {
     let (app, _, mut browser) = portal().await;
     let receiver = LogoutReceiver::start().await;
@@ -146,43 +122,6 @@ async fn logout_with_expired_id_token_ends_the_tokens_of_a_timed_out_session() {
     assert_eq!(navigate(&mut browser, &url(LOGOUT, &request)).await.location().as_deref(), Some(SIGNED_OUT));
     client.assert_revoked(&tokens).await;
     receiver.expect_logout(&app, &client, &tokens).await;
-}
-
-#[tokio::test]
-async fn late_reuse_of_a_refresh_token_revokes_only_its_grant() {
-    let (app, client, mut browser) = portal().await;
-    let [first, other] =
-        [client.sign_in(&mut browser, &[ALL_SCOPES]).await, client.sign_in(&mut browser, &[ALL_SCOPES]).await];
-    let second = client.renew(&first).await;
-    app.advance(29);
-    assert_eq!(client.renew(&first).await.refresh, second.refresh);
-    client.userinfo(&first.access).await.expect(200);
-    app.advance(1);
-    assert_error(&client.refresh(&first.refresh).await, 400, "invalid_grant");
-    client.assert_revoked(&second).await;
-    client.renew(&other).await;
-}
-
-#[tokio::test]
-async fn reuse_of_a_refresh_token_is_audited_once_with_its_account_and_application() {
-    let (app, client, mut browser) = portal().await;
-    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    client.renew(&first).await;
-    let reuses = async || {
-        let query = AuditQuery { application: Some("Wiki".into()), ..AuditQuery::default() };
-        let mut events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
-        events.retain(|event| event.action == Action::RefreshTokenReused.name());
-        events
-    };
-    client.renew(&first).await;
-    assert!(reuses().await.is_empty(), "a prompt repetition is no reuse");
-
-    app.advance(30);
-    for _ in 0..2 {
-        assert_error(&client.refresh(&first.refresh).await, 400, "invalid_grant");
-    }
-    let subjects: Vec<_> = reuses().await.into_iter().map(|event| event.subject).collect();
-    assert_eq!(subjects, [Some("ada.byron".to_owned())]);
 }
 
 #[tokio::test]
@@ -279,39 +218,6 @@ async fn sign_out_also_ends_timed_out_sessions_of_the_same_browser() {
     client.renew(&kept).await;
 }
 
-#[tokio::test]
-async fn sixth_grant_of_a_session_evicts_only_its_own_oldest() {
-    let (app, client, mut first) = portal().await;
-    let other_session = client.sign_in(&mut first, &[ALL_SCOPES]).await;
-    app.advance(60);
-    let mut browser = signed_in(&app, ADA).await;
-    let mut tabs = Vec::new();
-    for _ in 0..6 {
-        tabs.push(client.sign_in(&mut browser, &[ALL_SCOPES]).await);
-    }
-    client.assert_revoked(&tabs[0]).await;
-    client.renew(&tabs[1]).await;
-    client.renew(&other_session).await;
-}
-
-#[tokio::test]
-async fn slow_grant_beyond_100_evicts_the_oldest_and_sends_its_logout() {
-    let (app, _, mut browser) = portal().await;
-    let receiver = LogoutReceiver::start().await;
-    let client = Client::register(&app, receiver.settings("Notes")).await;
-    let oldest = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    app.advance(1);
-    for number in 0..20 {
-        let other = Client::register(&app, settings(&format!("App {number}"))).await;
-        for _ in 0..5 {
-            client.userinfo(&oldest.access).await.expect(200);
-            other.redeem(&other.code(&mut browser, &[]).await, &[]).await.expect(200);
-        }
-    }
-    client.assert_revoked(&oldest).await;
-    receiver.expect_logout(&app, &client, &oldest).await;
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_start() {
     let (mut app, _, mut browser) = portal().await;
@@ -360,20 +266,6 @@ async fn logout_that_the_application_refuses_is_not_retried() {
 
 on_each_store! {
     mod redis;
-
-    async fn parallel_refreshes_all_get_the_same_tokens(backend: Backend) {
-        let (mut app, client, mut browser) = portal_on(backend).await;
-        let second = if matches!(app.backend, Backend::Redis(_)) { app.spawn_process() } else { app.address };
-        let instances = [client.at(app.address), client.at(second)];
-        let mut tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-        for _ in 0..3 {
-            let mut all = join_all(instances.iter().cycle().take(6).map(|client| client.renew(&tokens))).await;
-            assert_eq!(all.iter().map(|it| (&it.access, &it.refresh)).collect::<BTreeSet<_>>().len(), 1);
-            tokens = all.remove(0);
-            client.userinfo(&tokens.access).await.expect(200);
-            app.advance(60);
-        }
-    }
 
     async fn logout_is_delivered_after_receiver_outage_and_restart(backend: Backend) {
         let (mut app, _, mut browser) = portal_on(backend).await;
