@@ -2,9 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
+use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::applications::{Application, ApplicationFields, Declarations, GateSettings, Source};
+use postern_app::applications::{
+    Application, ApplicationFields, Declarations, GateSettings, OpenIdApplication, Source,
+};
 use postern_app::oidc::{Authorization, ClientCredentials, Parameters, TokenResponse};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
@@ -14,12 +17,16 @@ use tokio::sync::OnceCell;
 
 use crate::harness::{ResultExt, TestApp, Visitor};
 
-const REDIRECT_URI: &str = "https://app.example.org/callback";
+pub const REDIRECT_URI: &str = "https://app.example.org/callback";
 const SECRET: &str = "0123456789abcdef0123456789abcdef";
+/// The example of RFC 7636, appendix B.
+const VERIFIER: &str = "dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk";
+const CHALLENGE: &str = "E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM";
 
 /// An application, and what it requires of a session.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Client {
+    /// Its name. A declared application has the same client id.
     pub id: &'static str,
     pub level: u8,
     /// The one entry of its allow list, if it has one.
@@ -56,8 +63,8 @@ pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
 }
 
 impl Client {
-    fn application(self) -> Application {
-        let fields = ApplicationFields {
+    fn fields(self) -> ApplicationFields {
+        ApplicationFields {
             name: Some(self.id.to_owned()),
             redirect_uris: Some(vec![REDIRECT_URI.to_owned()]),
             backchannel_logout_uri: Some("https://app.example.org/logout".to_owned()),
@@ -65,22 +72,42 @@ impl Client {
             who: Some(vec![self.who.unwrap_or("everyone").to_owned()]),
             algorithm: Some("ES256".to_owned()),
             ..ApplicationFields::default()
-        };
-        fields.create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields")
+        }
     }
 
-    /// Requests an authorization code with offline access.
+    fn application(self) -> Application {
+        self.fields().create(self.id.to_owned(), Source::ConfigFile, Some(SECRET)).expect("valid fields")
+    }
+
+    /// Adds the application to the store, as a public client.
+    pub async fn store(self, app: &TestApp, redirect_uri: &str) {
+        let redirect_uris = Some(vec![redirect_uri.to_owned()]);
+        let fields = ApplicationFields { public: Some(true), redirect_uris, ..self.fields() };
+        app.portal.admin.register_application(&fields).await.done();
+    }
+
+    pub fn registration(self, app: &TestApp) -> Arc<OpenIdApplication> {
+        let catalog = app.portal.applications.last_known();
+        let id = &catalog.find(self.id).expect("an application").id;
+        catalog.client(id).expect("a readable application").expect("a client")
+    }
+
+    /// Requests an authorization code with offline access, and confirms the request of a native program.
     pub async fn authorize(self, browser: &Visitor) -> Option<String> {
         let oidc = &browser.app.portal.oidc;
         let context = &browser.context;
+        let registration = self.registration(&browser.app);
         let query = Parameters::from_iter([
-            ("client_id", self.id),
-            ("redirect_uri", REDIRECT_URI),
+            ("client_id", registration.id.as_str()),
+            ("redirect_uri", registration.connection.redirect_uris[0].as_str()),
+            ("code_challenge", CHALLENGE),
+            ("code_challenge_method", "S256"),
             ("response_type", "code"),
             ("scope", "openid offline_access"),
         ]);
         let (application, callback) = oidc.find_callback(&query, context.network).await.expect("an application");
-        let request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
+        let mut request = oidc.read_request(&query, &application, &callback).await.expect("a valid request");
+        request.confirm();
         let state = accepted(browser.app.portal.users.load_session_state(context).await)?;
         match accepted(oidc.authorize(context, &state, &application, &request, browser.app.now()).await)? {
             Authorization::Code(code) => Some(code.expose().clone()),
@@ -89,8 +116,14 @@ impl Client {
     }
 
     pub async fn redeem(self, app: &TestApp, code: &str) -> Option<TokenResponse> {
-        self.exchange(app, &[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", REDIRECT_URI)])
-            .await
+        let registration = self.registration(app);
+        let form = [
+            ("grant_type", "authorization_code"),
+            ("code", code),
+            ("redirect_uri", registration.connection.redirect_uris[0].as_str()),
+            ("code_verifier", VERIFIER),
+        ];
+        self.exchange(app, &form).await
     }
 
     pub async fn refresh(self, app: &TestApp, tokens: &TokenResponse) -> Option<TokenResponse> {
@@ -100,7 +133,10 @@ impl Client {
 
     async fn exchange(self, app: &TestApp, form: &[(&str, &str)]) -> Option<TokenResponse> {
         let form = form.iter().copied().collect();
-        let credentials = ClientCredentials { basic: Some((self.id, SECRET)), form: &form, network: Network::LOCAL };
+        let registration = self.registration(app);
+        let secret = if registration.connection.is_public() { "" } else { SECRET };
+        let credentials =
+            ClientCredentials { basic: Some((registration.id.as_str(), secret)), form: &form, network: Network::LOCAL };
         accepted(app.portal.oidc.issue_tokens(credentials).await)
     }
 }
@@ -115,17 +151,19 @@ pub fn reported_level(tokens: &TokenResponse) -> u8 {
     acr.strip_prefix("urn:postern:level:").and_then(|level| level.parse().ok()).expect("a level")
 }
 
-/// Delivers the back-channel logouts of all changes so far, and returns their client ids and session handles. The
-/// handle is empty if a logout ends all sessions.
+/// Returns the handle of the session or the program that the `sid` of a token names. Empty if it has none.
+pub fn handle_in(token: &str) -> String {
+    claim(token, "sid").unwrap_or_default().split('.').next().expect("a handle").to_owned()
+}
+
+/// Delivers the back-channel logouts of all changes so far, and returns their client ids and [handles](handle_in).
 pub async fn deliver_logouts(app: &TestApp) -> BTreeSet<(String, String)> {
     app.portal.upkeep.catch_up().await.expect("a store");
     let queue = &app.portal.oidc.logouts;
     let mut delivered = BTreeSet::new();
     while let Some(logout) = queue.lease().await.expect("a store") {
         let token = queue.sign(&logout).await.expect("a token");
-        let sid = claim(&token, "sid").unwrap_or_default();
-        let session = sid.split('.').next().expect("a session handle").to_owned();
-        delivered.insert((claim(&token, "aud").expect("an audience"), session));
+        delivered.insert((claim(&token, "aud").expect("an audience"), handle_in(&token)));
         queue.record_attempt(logout, Ok(())).await.expect("a store");
     }
     delivered

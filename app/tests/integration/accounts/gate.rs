@@ -160,7 +160,7 @@ async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
     let bob_pass = self::pass(&gate, &bob, WIKI).await;
     assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
-    let other_session = ada.new_session().await.sign_in_with_totp(&phone).await;
+    let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&other_session.context).await.done();
     assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }

@@ -15,6 +15,7 @@ mod deletion_races;
 mod digest;
 mod from_session;
 mod gate;
+mod grants;
 mod hardware_tokens;
 mod invitations;
 mod issuers;

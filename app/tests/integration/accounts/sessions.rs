@@ -130,15 +130,37 @@ async fn sign_out_ends_only_current_session() {
 
 /// Opens more sessions, one millisecond apart.
 async fn open_sessions(app: &TestApp, sessions: usize) {
-    // Reuses the browser: an address gets 20 emails per hour, plus five per known device id.
-    let mut known = None;
+    // Reuses the device cookie: an address gets 20 emails per hour, plus five per known device id.
+    let mut known: Option<Visitor> = None;
     for _ in 0..sessions {
         app.advance(MILLISECOND);
-        known = Some(match known {
+        let mut browser = match known {
             None => email_account(app).await,
-            Some(before) => crate::harness::Visitor::new_session(&before).await.sign_in(ADA).await,
-        });
+            Some(before) => before.new_session().await.sign_in(ADA).await,
+        };
+        // Without its list of accounts, the browser is a new device at its next sign-in.
+        browser.context.browser.accounts.clear();
+        known = Some(browser);
     }
+}
+
+#[tokio::test]
+async fn sign_in_ends_the_earlier_session_of_the_same_browser() {
+    let app = TestApp::open().await;
+    let first = email_account(&app).await;
+    let second = first.new_session().await.sign_in(ADA).await;
+    assert_eq!(second.device(), first.device());
+    assert_no_session(&first).await;
+}
+
+#[tokio::test]
+async fn copy_of_outdated_cookies_signs_in_as_another_device() {
+    let app = TestApp::open().await;
+    let copy = email_account(&app).await;
+    let owner = copy.new_session().await.sign_in(ADA).await;
+    let thief = copy.new_session().await.sign_in(ADA).await;
+    assert_ne!(thief.device(), owner.device());
+    assert!(owner.has_valid_session().await);
 }
 
 #[tokio::test]

@@ -39,7 +39,7 @@ async fn account_can_use_up_to_five_totp_apps_and_remove_them_individually() {
     assert_eq!(ada.apps().await, ["Authenticator app", "Spare phone", "Tablet", "Watch", "Safe"]);
     assert_eq!(ada.start_named_totp("Sixth").await.refusal(), Refusal::AlreadyEnrolled);
     for phone in [&first, &second] {
-        ada.new_session().await.sign_in_with_totp(phone).await;
+        app.visitor().await.sign_in_with_totp(phone).await;
         app.advance(MINUTE);
     }
 

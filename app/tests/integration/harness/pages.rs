@@ -10,6 +10,7 @@ use http::{HeaderMap, HeaderValue, Request, header};
 use postern_app::api::Description;
 use postern_app::session::{EncryptedSessionStore, LazySession, Sessions, cookies};
 use postern_app::ui::{Assets, SiteData};
+use postern_app::users::SignedIn;
 use postern_app::{admin, factors, sign_in};
 use scraper::{Html, Selector};
 use tower::ServiceExt as _;
@@ -86,14 +87,39 @@ impl Pages {
     }
 
     pub async fn post(&self, browser: &Visitor, jar: &mut CookieJar, path: &str, fields: &[(&str, &str)]) -> Page {
-        let body = Serializer::new(String::new()).extend_pairs(fields).finish();
-        let request = Request::post(path).header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
-        self.send(browser, jar, request.body(body.into()).expect("a request")).await
+        self.send(browser, jar, form_request(path, fields)).await
     }
 
-    async fn send(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
-        let network = browser.context.network;
+    /// Submits the sign-out form with the cookies of the browser's last sign-in, apart from that of its session.
+    pub async fn sign_out_without_session(&self, browser: &Visitor) {
+        let context = &browser.context;
+        let signed_in = SignedIn {
+            // The browser's own may have expired, and could then not be stored.
+            session: browser.app.visitor().await.context.session,
+            devices: context.browser.devices.clone(),
+            accounts: context.browser.accounts.clone(),
+            address: None,
+            is_new: false,
+            offers_passkey: false,
+        };
+        let current = Arc::clone(&self.sessions).load(&HeaderMap::new(), context.network).await.expect("a store");
+        current.sign_in(signed_in).await.expect("a session");
+        let mut headers = HeaderMap::new();
+        current.commit(&mut headers).await.expect("a store");
+        let mut jar = CookieJar::default();
+        jar.store(&headers);
+        jar.0.remove(SESSION_COOKIE);
+        let page = self.send_as_is(browser, &mut jar, form_request("/forms/sign-out", &[])).await;
+        assert!(page.redirects_to("/sign-in"), "{}", page.body);
+    }
+
+    async fn send(&self, browser: &Visitor, jar: &mut CookieJar, request: Request<Body>) -> Page {
         jar.store(&self.store_session(browser).await);
+        self.send_as_is(browser, jar, request).await
+    }
+
+    async fn send_as_is(&self, browser: &Visitor, jar: &mut CookieJar, mut request: Request<Body>) -> Page {
+        let network = browser.context.network;
         let session = LazySession::new(Arc::clone(&self.sessions), network);
         request.headers_mut().extend(jar.headers());
         request.extensions_mut().insert(network);
@@ -126,4 +152,10 @@ impl Pages {
         current.commit(&mut headers).await.expect("a store");
         headers
     }
+}
+
+fn form_request(path: &str, fields: &[(&str, &str)]) -> Request<Body> {
+    let body = Serializer::new(String::new()).extend_pairs(fields).finish();
+    let request = Request::post(path).header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
+    request.body(body.into()).expect("a request")
 }

@@ -6,15 +6,15 @@ use postern_app::sign_in::SignInOutcome;
 use postern_app::users::SignedIn;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
-use postern_core::model::{Permission, SessionContext};
+use postern_core::model::Permission;
 use postern_core::testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
 
 use super::event::{Action, Actor, Threat};
-use super::model::{BOARD, CLIENTS, Credential, Device, Grant, Model, PAYROLL, Status};
+use super::model::{BOARD, CLIENTS, Credential, Device, Grant, Model, PAYROLL, Status, TERMINAL};
 use crate::accounts::app_passwords::CALENDAR;
-use crate::accounts::applications::{accepted, has_access, reported_level};
+use crate::accounts::applications::{Client, accepted, has_access, reported_level};
 use crate::accounts::setup::{HOUR, STEP_UP_WINDOW, plain_codes};
 use crate::harness::{ORIGIN, Phone, ResultExt, Token, Visitor, code};
 
@@ -86,6 +86,7 @@ impl Model {
         assert!(report.is_some() || link.valid_until <= Some(self.app.now()), "G3: a report link was disarmed");
         report?;
         self.record_report(link.step);
+        self.expect_logouts_everywhere();
         Some(())
     }
 
@@ -103,30 +104,46 @@ impl Model {
         Some(())
     }
 
-    /// Gets two codes from each application that admits the session, and redeems the first.
+    /// Gets tokens from each application that admits the session, and from the declared ones a second code.
     pub async fn open_applications(&mut self, actor: Actor) {
-        let browser = self.browsers[actor as usize].clone();
-        let session = browser.context.session.handle;
-        for (client, is_redeemed) in CLIENTS.into_iter().flat_map(|client| [(client, true), (client, false)]) {
-            let Some(code) = client.authorize(&browser).await else { continue };
-            let may_have_session = matches!(self.threat, Threat::RelayedCodes | Threat::StaleCookie);
-            assert!(actor == Actor::Owner || may_have_session, "G1: a mailbox reader got a code");
-            assert!(client.who.is_none() || self.is_in_group, "an account outside the group got a code");
-            let factors = self.proofs.iter().filter(|(prover, _)| *prover == session).map(|(_, id)| *id).collect();
-            self.grants.push(Grant {
-                client,
-                user: actor,
-                session,
-                factors,
-                issued_at: self.app.now(),
-                code,
-                tokens: None,
-                is_revoked: false,
-            });
-            if is_redeemed {
-                self.get_tokens(self.grants.len() - 1).await.expect("a new code works");
+        for client in CLIENTS {
+            if self.open(actor, client).await {
+                assert!(client.who.is_none() || self.is_in_group, "an account outside the group got a code");
+                self.authorize(actor, client).await.expect("a second code");
             }
         }
+        self.open_stored(actor).await;
+        if self.open(actor, TERMINAL).await {
+            assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "a stale cookie signed a program in");
+        }
+    }
+
+    /// Gets a code and redeems it. Returns whether the application admits the session.
+    pub async fn open(&mut self, actor: Actor, client: Client) -> bool {
+        let Some(at) = self.authorize(actor, client).await else { return false };
+        self.get_tokens(at).await.expect("a new code works");
+        true
+    }
+
+    /// Gets a code, and returns the position of its grant.
+    async fn authorize(&mut self, actor: Actor, client: Client) -> Option<usize> {
+        let browser = &self.browsers[actor as usize];
+        let session = browser.context.session.handle;
+        let code = client.authorize(browser).await?;
+        let may_have_session = matches!(self.threat, Threat::RelayedCodes | Threat::StaleCookie);
+        assert!(actor == Actor::Owner || may_have_session, "G1: a mailbox reader got a code");
+        self.grants.push(Grant {
+            client,
+            user: actor,
+            session,
+            browser: self.origins[&session].browser,
+            factors: self.proofs.iter().filter(|(prover, _)| *prover == session).map(|(_, id)| *id).collect(),
+            issued_at: self.app.now(),
+            code,
+            tokens: None,
+            is_revoked: false,
+        });
+        Some(self.grants.len() - 1)
     }
 
     /// Redeems the code of a grant, or its refresh token if it has one.
@@ -163,13 +180,7 @@ impl Model {
                 self.sign_in(actor, &index.get(&self.former_addresses).0.clone(), false, None).await
             }
             Action::SignUpWithSubaddress => self.sign_up_with_subaddress().await,
-            Action::SignOut => {
-                let context =
-                    Some(self.browsers[actor as usize].context.clone()).filter(SessionContext::is_signed_in)?;
-                accepted(self.app.portal.users.sign_out(&context).await)?;
-                self.revoke_grants(|it| it.session == context.session.handle);
-                Some(())
-            }
+            Action::SignOut => Box::pin(self.sign_out(actor)).await,
             Action::OpenApplications => {
                 // The session is tried as it is, and again after a sign-in or step-up.
                 self.open_applications(actor).await;
@@ -237,6 +248,7 @@ impl Model {
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }
+            Action::SignOutDevice => Box::pin(self.sign_out_device(Some(actor), index)).await?,
             Action::ChangeInConsole => self.change_in_console(actor, index).await?,
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
@@ -250,6 +262,7 @@ impl Model {
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
                 self.is_finished = true;
                 self.revoke_grants(|_| true);
+                self.expect_logouts_everywhere();
                 self.check_grants().await;
                 self.app.advance(HOUR);
                 self.sign_in(Actor::Attacker, &self.address.clone(), false, None).await;

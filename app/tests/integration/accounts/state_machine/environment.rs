@@ -44,7 +44,7 @@ impl Model {
             self.app.portal.admin.add_to_group(&self.mail_address(), &group).await.done();
         } else {
             self.app.portal.admin.remove_from_group(&self.mail_address(), &group).await.done();
-            self.revoke_grants(|it| it.client.who.is_some());
+            self.revoke_grants(|it| it.client.who == Some("group:staff"));
         }
     }
 
@@ -103,6 +103,7 @@ impl Model {
             Event::OperatorDisables => {
                 portal.admin.disable(&address).await.done();
                 self.revoke_access();
+                self.expect_logouts_everywhere();
                 self.check_grants().await;
                 let sessions = self.sessions.len();
                 for actor in [Actor::Owner, Actor::Attacker] {
@@ -131,6 +132,8 @@ impl Model {
                 assert!(grant.client.redeem(&self.app, &grant.code).await.is_none(), "a code worked twice");
                 grant.is_revoked = true;
             }
+            Event::Device(event) => Box::pin(self.apply_to_device(event, index)).await?,
+            Event::Stored(change) => Box::pin(self.change_stored(change, index)).await,
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.set_address(&address, &self.mail_address()).await.done();

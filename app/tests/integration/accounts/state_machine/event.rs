@@ -33,6 +33,8 @@ pub enum Action {
     SignUpWithFormerAddress,
     SignUpWithSubaddress,
     SignOut,
+    /// Signs out another browser or a program.
+    SignOutDevice,
     OpenApplications,
     StepUp,
     BeginTotp,
@@ -77,9 +79,34 @@ pub enum Event {
     /// Redeems a code or a refresh token.
     ApplicationGetsTokens,
     CodeIsReplayed,
+    Device(DeviceEvent),
+    Stored(StoredChange),
     OwnerRecovers,
     BackUp,
     RestoreBackup,
+}
+
+/// What happens to a browser, a program or their tokens.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum DeviceEvent {
+    OwnerSignsOutAfterTimeout,
+    OperatorSignsOut,
+    /// A public client misses a response and asks again. Somebody else may then present the token that it has missed.
+    RefreshResponseIsLost,
+    /// A refresh token is presented again after two refreshes.
+    RefreshTokenIsReplayed,
+}
+
+/// What an operator does to the stored application and its group.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum StoredChange {
+    /// Changes who is admitted, and at which level.
+    Requirement,
+    Membership,
+    /// Renames the group, and gives its former name to a new one.
+    RenameGroup,
+    /// Deletes the group, and creates one of the same name.
+    RecreateGroup,
 }
 
 /// What an attacker with the help desk role tries in the console.
@@ -147,13 +174,14 @@ impl Threat {
     }
 }
 
-const ACTIONS: [(Action, u32); 23] = [
+const ACTIONS: [(Action, u32); 24] = [
     (Action::SignIn, 5),
     (Action::SignInAndTrust, 3),
     (Action::SignInWithPasskey, 3),
     (Action::SignUpWithFormerAddress, 3),
     (Action::SignUpWithSubaddress, 2),
     (Action::SignOut, 3),
+    (Action::SignOutDevice, 3),
     (Action::OpenApplications, 8),
     (Action::StepUp, 5),
     (Action::BeginTotp, 4),
@@ -176,7 +204,7 @@ const ACTIONS: [(Action, u32); 23] = [
 const SCENARIOS: [Action; 5] =
     [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
 
-const ENVIRONMENT: [(Event, u32); 18] = [
+const ENVIRONMENT: [(Event, u32); 26] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -192,6 +220,14 @@ const ENVIRONMENT: [(Event, u32); 18] = [
     (Event::OperatorChangesGroup, 5),
     (Event::ApplicationGetsTokens, 5),
     (Event::CodeIsReplayed, 5),
+    (Event::Device(DeviceEvent::OwnerSignsOutAfterTimeout), 2),
+    (Event::Device(DeviceEvent::OperatorSignsOut), 2),
+    (Event::Device(DeviceEvent::RefreshResponseIsLost), 2),
+    (Event::Device(DeviceEvent::RefreshTokenIsReplayed), 2),
+    (Event::Stored(StoredChange::Requirement), 3),
+    (Event::Stored(StoredChange::Membership), 2),
+    (Event::Stored(StoredChange::RenameGroup), 1),
+    (Event::Stored(StoredChange::RecreateGroup), 1),
     (Event::OwnerRecovers, 6),
     (Event::BackUp, 4),
     (Event::RestoreBackup, 4),

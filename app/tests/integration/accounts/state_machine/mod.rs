@@ -4,11 +4,13 @@
 
 mod actions;
 mod console;
+mod devices;
 mod environment;
 mod event;
 mod invariants;
 mod model;
 mod scenarios;
+mod stored;
 
 use std::cell::RefCell;
 
@@ -59,6 +61,7 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
     }
     model.next_step().await;
     model.change_group().await;
+    model.store_applications().await;
     model.open_applications(Actor::Owner).await;
     model.app.advance(HOUR * 24 * age_days);
     let mut successes = Vec::new();

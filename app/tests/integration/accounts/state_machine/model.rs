@@ -1,19 +1,20 @@
 //! What the test knows: who owns each credential, and what has been revoked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::AccountView;
 use postern_app::maintenance::Snapshot;
 use postern_app::oidc::TokenResponse;
 use postern_app::users::{FactorAnswer, SignedIn};
 use postern_core::factor::security_key;
-use postern_core::model::{EmailAddress, FactorId, SessionHandle, Timestamp};
+use postern_core::model::{DeviceHandle, EmailAddress, FactorId, SessionHandle, Timestamp};
 use postern_core::testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
 
 use super::event::{Actor, Threat};
-use crate::accounts::applications::{Client, accepted, register};
+use super::stored::Stored;
+use crate::accounts::applications::{Client, accepted, handle_in, register};
 use crate::accounts::setup::{HOUR, MINUTE, email_account, hotp, link_token_in, recovery, totp};
 use crate::harness::{ADA, CookieJar, ORIGIN, Pages, Phone, ResultExt, TestApp, Token, Visitor};
 
@@ -22,12 +23,13 @@ pub const ACCOMPLICE: &str = "eve@elsewhere.test";
 
 pub const GROUP: &str = "staff";
 pub const PAYROLL: Client = Client { id: "payroll", level: 3, who: None };
-pub const CLIENTS: [Client; 3] = [
-    Client { id: "wiki", level: 2, who: None },
-    PAYROLL,
-    Client { id: "intranet", level: 2, who: Some("group:staff") },
-];
+pub const WIKI: Client = Client { id: "wiki", level: 2, who: None };
+pub const CLIENTS: [Client; 3] = [WIKI, PAYROLL, Client { id: "intranet", level: 2, who: Some("group:staff") }];
 pub const BOARD: Client = Client { id: "board", level: 3, who: Some("@example.org") };
+/// A stored public client. [`Stored`] says what it requires at present.
+pub const NOTES: Client = Client { id: "notes", level: 2, who: Some("group:team") };
+/// A native program.
+pub const TERMINAL: Client = Client { id: "terminal", level: 2, who: None };
 
 pub enum Device {
     Totp(Phone),
@@ -65,12 +67,35 @@ pub struct Grant {
     pub client: Client,
     pub user: Actor,
     pub session: SessionHandle,
-    /// The second factors that the session had verified.
+    /// The number of the browser in which it was authorised.
+    pub browser: usize,
+    /// The second factors that the session has verified.
     pub factors: Vec<FactorId>,
     pub issued_at: Timestamp,
     pub code: String,
     pub tokens: Option<TokenResponse>,
     pub is_revoked: bool,
+}
+
+impl Grant {
+    /// Returns whether a program holds its tokens, which makes it a device of its own.
+    pub fn is_program(&self) -> bool {
+        self.client == TERMINAL && self.tokens.is_some()
+    }
+
+    /// Returns whether signing out the browser with this number ends the grant.
+    pub fn belongs_to(&self, browser: usize) -> bool {
+        self.browser == browser && !self.is_program()
+    }
+}
+
+/// The browser in which a session was opened.
+#[derive(Clone, Copy)]
+pub struct Origin {
+    /// The same for all sessions that follow each other in one browser.
+    pub browser: usize,
+    /// What the portal calls it.
+    pub handle: DeviceHandle,
 }
 
 pub struct Model {
@@ -91,6 +116,7 @@ pub struct Model {
     pub links: Vec<Link>,
     pub emails_read: usize,
     pub sessions: Vec<Visitor>,
+    pub origins: BTreeMap<SessionHandle, Origin>,
     pub app_passwords: Vec<String>,
     /// Lengths of the revoked prefixes of `sessions` and `app_passwords`.
     pub revoked: (usize, usize),
@@ -101,8 +127,9 @@ pub struct Model {
     /// The second factors that each session has verified.
     pub proofs: Vec<(SessionHandle, FactorId)>,
     pub is_in_group: bool,
+    pub stored: Stored,
     pub grants: Vec<Grant>,
-    /// The client ids and sessions of the back-channel logouts that must have arrived, and of those that have.
+    /// The client ids and handles of the back-channel logouts that must have arrived, and of those that have.
     pub expected_logouts: BTreeSet<(String, String)>,
     pub logouts: BTreeSet<(String, String)>,
     /// The session that began the last TOTP enrolment.
@@ -134,6 +161,7 @@ impl Model {
             threat,
             step: 0,
             sessions: vec![browsers[0].clone()],
+            origins: [(browsers[0].context.session.handle, Origin { browser: 0, handle: browsers[0].device() })].into(),
             browsers,
             app,
             address: ADA.to_owned(),
@@ -147,6 +175,7 @@ impl Model {
             admin_tokens: Vec::new(),
             proofs: Vec::new(),
             is_in_group: false,
+            stored: Stored::new(),
             grants: Vec::new(),
             expected_logouts: BTreeSet::new(),
             logouts: BTreeSet::new(),
@@ -207,14 +236,27 @@ impl Model {
 
     pub fn record_proof(&mut self, session: SessionHandle, at: usize) {
         assert_eq!(self.credentials[at].status, Status::Usable, "G3, G4: a revoked factor was accepted");
-        self.proofs.push((session, self.credentials[at].id));
+        let id = self.credentials[at].id;
+        self.proofs.push((session, id));
+        for grant in self.grants.iter_mut().filter(|it| it.session == session && it.tokens.is_some()) {
+            grant.factors.push(id);
+        }
     }
 
     pub fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
         assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "G1: a mailbox reader signed in");
         assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
+        let is_same_browser = !browser.context.browser.accounts.is_empty();
+        let number = self.browser_of(actor).filter(|_| is_same_browser).unwrap_or(self.origins.len());
+        let session = signed_in.session.handle;
         self.browsers[actor as usize] = browser.with_session(signed_in);
+        self.origins.insert(session, Origin { browser: number, handle: self.browsers[actor as usize].device() });
         self.sessions.push(self.browsers[actor as usize].clone());
+    }
+
+    /// Returns the number of the browser in which the actor's current session was opened.
+    pub fn browser_of(&self, actor: Actor) -> Option<usize> {
+        self.origins.get(&self.browsers[actor as usize].context.session.handle).map(|origin| origin.browser)
     }
 
     pub fn revoke_access(&mut self) {
@@ -227,9 +269,19 @@ impl Model {
     pub fn revoke_grants(&mut self, filter: impl Fn(&Grant) -> bool) {
         for grant in self.grants.iter_mut().filter(|it| !it.is_revoked && filter(it)) {
             grant.is_revoked = true;
-            if grant.tokens.is_some() && self.app.now() < grant.issued_at + HOUR * 24 * 29 {
-                self.expected_logouts.insert((grant.client.id.to_owned(), grant.session.to_string()));
+            if let Some(tokens) = grant.tokens.as_ref().filter(|_| self.app.now() < grant.issued_at + HOUR * 24 * 29) {
+                let client_id = grant.client.registration(&self.app).id.clone();
+                self.expected_logouts.insert((client_id, handle_in(&tokens.id_token)));
             }
+        }
+    }
+
+    /// Expects a new logout without `sid` at every application that has ever got tokens.
+    pub fn expect_logouts_everywhere(&mut self) {
+        for grant in self.grants.iter().filter(|it| it.tokens.is_some()) {
+            let logout = (grant.client.registration(&self.app).id.clone(), String::new());
+            self.logouts.remove(&logout);
+            self.expected_logouts.insert(logout);
         }
     }
 
