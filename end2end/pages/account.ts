@@ -23,7 +23,7 @@ export class Account extends BasePage {
   }
 
   /** The devices of the account, the current one first. */
-  get sessions() {
+  get devices() {
     return this.part("Devices").getByRole("listitem");
   }
 
@@ -68,8 +68,8 @@ export class Account extends BasePage {
     await this.navigate(() => button.click());
   }
 
-  async endSession(nth: number) {
-    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: t(/^Sign out/) }).click());
+  async signOutDevice(nth: number) {
+    await this.navigate(() => this.devices.nth(nth).getByRole("button", { name: t(/^Sign out/) }).click());
   }
 
   /** On a phone the button is in the menu. */

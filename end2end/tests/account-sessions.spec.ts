@@ -10,12 +10,12 @@ test("session ended from another browser gets 401 at its next request", { tag: "
   await other.signInByEmail();
   const { account } = visitor;
   await account.reload();
-  await expect(account.sessions).toHaveCount(2);
-  await expect(account.sessions.first()).toContainText("this device");
-  await expect(account.sessions.nth(1)).toContainText("Chrome on Linux");
-  await account.endSession(1);
+  await expect(account.devices).toHaveCount(2);
+  await expect(account.devices.first()).toContainText("this device");
+  await expect(account.devices.nth(1)).toContainText("Chrome on Linux");
+  await account.signOutDevice(1);
   await account.expectMessage("The device is signed out.", "Anyone using it has to sign in again.");
-  await expect(account.sessions).toHaveCount(1);
+  await expect(account.devices).toHaveCount(1);
   await mail?.read(ADA, /: Sessions of your account were ended$/);
 
   await other.account.reload();
@@ -36,7 +36,7 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   await expect(endSessions.page.getByText("You are signed in on 2 other browsers. You stay signed in here.")).toBeVisible();
   await endSessions.confirm();
   await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
-  await expect(account.sessions).toHaveCount(1);
+  await expect(account.devices).toHaveCount(1);
   for (const one of others) {
     await one.account.open();
     await one.account.expectHeading("You are signed out");

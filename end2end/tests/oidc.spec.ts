@@ -39,6 +39,26 @@ test("openid-client signs in, steps up, refreshes and signs out", async ({ ada, 
   await expect(page).toHaveURL(/\/sign-in/);
 });
 
+test("sign-out after the session has timed out ends the application's refresh token", async ({ ada, client, portal }) => {
+  const { page } = ada;
+  client.register("Notes");
+  await client.startExample();
+  await page.goto(client.origin);
+  await page.getByRole("link", { name: "Sign in", exact: true }).click();
+  await ada.expectTexts(HELLO);
+  await ada.account.open();
+  await expect(ada.account.devices).toHaveCount(1);
+  await expect(ada.account.devices).toContainText("Notes");
+
+  portal.clock.advance(62 * 60);
+  await page.goto("/sign-out");
+  await expect(page.getByText("applications in this browser may still be signed in")).toBeVisible();
+  expect(portal.accounts("show", ADA)).toMatchObject({ devices: [{ applications: ["Notes"] }] });
+  await page.getByRole("main").getByRole("button", { name: "Sign out" }).click();
+  await expect(page.getByText("You are signed out.")).toBeVisible();
+  expect(portal.accounts("show", ADA)).toMatchObject({ devices: [] });
+});
+
 test("pop-up keeps its opener through the sign-in", async ({ ada, client }) => {
   const { page } = ada;
   client.register("Notes");
@@ -58,7 +78,7 @@ test("application registered in the console signs in by cross-site POST and form
   const { admin } = visitor;
   await signInAsAdministrator(visitor, portal);
   await admin.go("/applications");
-  await admin.submit("applications/register", { name: "Notes", redirect_uris: `${client.origin}/callback` });
+  await admin.submit("applications/register", { name: "Notes", redirect_uris: `${client.origin}/callback`, admits: "everyone" });
   client.useCredentials(await admin.page.locator("#client-id").innerText(), await admin.secret.innerText());
   await client.startExample();
 

@@ -33,7 +33,7 @@ for (const javaScriptEnabled of [true, false]) {
       await signIn.second.type(app.next());
       await account.expectAddress(ADA);
       await account.expectLevel(2, "email and a code, or a trusted browser");
-      await expect(account.sessions).toHaveCount(2);
+      await expect(account.devices).toHaveCount(2);
       await expect(account.events.first()).toContainText("Signed in with Authenticator app");
       await mail?.read(ADA, /: Someone signed in from a new browser$/);
     });

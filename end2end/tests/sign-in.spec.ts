@@ -25,7 +25,7 @@ for (const javaScriptEnabled of [true, false]) {
       await account.expectLevel(1, "email only");
       await expect(account.part("Factors")).toContainText("You have not added a second factor. Anyone who can read your mailbox can sign in.");
       await expect(account.offer).toContainText("Add a second factor");
-      await expect(account.sessions).toHaveCount(1);
+      await expect(account.devices).toHaveCount(1);
       await expect(account.events).toContainText(["Account created"]);
       expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
 
