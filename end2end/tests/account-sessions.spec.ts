@@ -33,7 +33,7 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   const { account, endSessions } = visitor;
   await account.reload();
   await account.followLink("End all other sessions");
-  await expect(endSessions.page.getByText("You are signed in on 2 other browsers. You stay signed in here.")).toBeVisible();
+  await expect(endSessions.page.getByText("You are signed in on 2 other devices. You stay signed in here.")).toBeVisible();
   await endSessions.confirm();
   await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
   await expect(account.devices).toHaveCount(1);

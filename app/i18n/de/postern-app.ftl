@@ -1140,10 +1140,10 @@ end-sessions-heading = Alle anderen Sitzungen beenden?
 end-sessions-intro =
     { $count ->
         [0] Sie sind nur hier angemeldet.
-        [one] Sie sind in einem weiteren Browser angemeldet. Hier bleiben Sie angemeldet.
-       *[other] Sie sind in { $count } weiteren Browsern angemeldet. Hier bleiben Sie angemeldet.
+        [one] Sie sind auf einem weiteren Gerät angemeldet. Hier bleiben Sie angemeldet.
+       *[other] Sie sind auf { $count } weiteren Geräten angemeldet. Hier bleiben Sie angemeldet.
     }
-end-sessions-consequence = Wer diese Browser benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
+end-sessions-consequence = Wer diese Geräte benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
 end-sessions-end = Andere Sitzungen beenden
 end-sessions-back = Abbrechen
 end-sessions-forgets = Allen anderen Browsern wird nicht mehr vertraut, und sie zeigen Ihre Adresse bei der Anmeldung nicht mehr an. Anwendungen können eine neue Anmeldung verlangen, auch in diesem Browser.

@@ -1148,10 +1148,10 @@ end-sessions-heading = End all other sessions?
 end-sessions-intro =
     { $count ->
         [0] You are signed in only here.
-        [one] You are signed in on one other browser. You stay signed in here.
-       *[other] You are signed in on { $count } other browsers. You stay signed in here.
+        [one] You are signed in on one other device. You stay signed in here.
+       *[other] You are signed in on { $count } other devices. You stay signed in here.
     }
-end-sessions-consequence = Anyone using those browsers has to sign in again. We will email you about this change.
+end-sessions-consequence = Anyone using those devices has to sign in again. We will email you about this change.
 end-sessions-end = End other sessions
 end-sessions-back = Cancel
 end-sessions-forgets = All other browsers are no longer trusted, and stop showing your address on the sign-in page. Applications may ask you to sign in again, also in this browser.

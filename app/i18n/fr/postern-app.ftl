@@ -1144,10 +1144,10 @@ end-sessions-heading = Fermer toutes les autres sessions ?
 end-sessions-intro =
     { $count ->
         [0] Seule cette session est ouverte.
-        [one] Vous avez une session dans un autre navigateur. La session actuelle restera ouverte.
-       *[other] Vous avez des sessions dans { $count } autres navigateurs. La session actuelle restera ouverte.
+        [one] Vous avez une session sur un autre appareil. La session actuelle restera ouverte.
+       *[other] Vous avez des sessions sur { $count } autres appareils. La session actuelle restera ouverte.
     }
-end-sessions-consequence = Il faudra se reconnecter dans ces navigateurs. Nous vous signalerons ce changement par e-mail.
+end-sessions-consequence = Il faudra se reconnecter sur ces appareils. Nous vous signalerons ce changement par e-mail.
 end-sessions-end = Fermer les autres sessions
 end-sessions-back = Annuler
 end-sessions-forgets = Les autres navigateurs ne sont plus de confiance et n’affichent plus votre adresse sur la page de connexion. Les applications peuvent vous demander de vous reconnecter, y compris dans ce navigateur.
