@@ -2415,6 +2415,7 @@ application-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org, oh
 application-expects-paths = Erlaubt sind bis zu 20 Regeln.
 application-expects-path-rule = Die Regel für { $path } braucht ein wörtliches Präfix wie /admin, Methoden in Großbuchstaben und entweder public oder gültige Werte für who, level und fresh.
 application-expects-path-order = Die Regel für { $path } greift nie, weil eine frühere Regel sie abdeckt. Nennen Sie speziellere Pfade zuerst.
+application-expects-path-below-root = Eine Regel für / würde die Einstellungen der Anwendung selbst ersetzen. Ändern Sie stattdessen diese.
 application-expects-public = Das lässt sich nicht ändern. Legen Sie stattdessen eine weitere Anwendung an.
 application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
 application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.

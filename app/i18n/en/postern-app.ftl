@@ -2432,6 +2432,7 @@ application-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org, wit
 application-expects-paths = It takes up to 20 rules.
 application-expects-path-rule = The rule for { $path } needs a literal prefix such as /admin, methods in upper case, and either public or valid values for who, level and fresh.
 application-expects-path-order = The rule for { $path } never applies, because an earlier rule covers it. Put specific paths first.
+application-expects-path-below-root = A rule for / would replace the settings of the application itself. Change those instead.
 application-expects-public = It cannot be changed. Add another application instead.
 application-expects-scopes = It takes profile, email, groups and offline_access.
 application-expects-refresh-lifetime = It takes a duration from 1h to 365d, such as 90d.

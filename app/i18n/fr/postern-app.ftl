@@ -2427,6 +2427,7 @@ application-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.ex
 application-expects-paths = Ce champ accepte jusqu’à 20 règles.
 application-expects-path-rule = La règle pour { $path } exige un préfixe littéral tel que /admin, des méthodes en majuscules, et soit public, soit des valeurs valides pour who, level et fresh.
 application-expects-path-order = La règle pour { $path } ne s’applique jamais, car une règle précédente la couvre. Placez les chemins précis en premier.
+application-expects-path-below-root = Une règle pour / remplacerait les réglages de l’application elle-même. Modifiez plutôt ceux-ci.
 application-expects-public = Ce champ ne peut pas être modifié. Ajoutez plutôt une autre application.
 application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
 application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.

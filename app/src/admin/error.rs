@@ -119,15 +119,14 @@ impl AdminRefusal {
             Self::ApplicationReadOnly => t!("admin-application-read-only"),
             Self::ApplicationNameTaken => t!("admin-refusal-application-name"),
             Self::TooManyApplications => t!("admin-refusal-too-many-applications", count = MAX_APPLICATIONS),
-            Self::InvalidApplication(field) => {
-                format!("{} {}", crate::import::invalid(field.name()), field.expectation())
-            }
-            Self::InvalidHost { host, problem } => problem.describe(host),
+            Self::InvalidApplication(field) => invalid_because(field.name(), &field.expectation()),
+            Self::InvalidHost { host, problem } => invalid_because("hosts", &problem.describe(host)),
             Self::GateNeedsHttps => t!("admin-refusal-gate-needs-https"),
             Self::NoSecret => t!("admin-refusal-no-secret"),
             Self::PreviousSecretExists => t!("admin-refusal-previous-secret"),
             Self::NoPreviousSecret => t!("admin-refusal-no-previous-secret"),
-            Self::NoGroup(name) | Self::UnknownGroup(name) => t!("admin-refusal-no-group", name = name.as_str()),
+            Self::NoGroup(name) => t!("admin-refusal-no-group", name = name.as_str()),
+            Self::UnknownGroup(name) => invalid_because("who", &t!("admin-refusal-no-group", name = name.as_str())),
             Self::GroupNameTaken(name) => t!("admin-refusal-group-name", name = name.as_str()),
             Self::GroupInUse(applications) => t!("admin-refusal-group-in-use", applications = applications.join(", ")),
             Self::GroupInFile(name) => t!("admin-refusal-group-in-file", name = name.as_str()),
@@ -156,6 +155,10 @@ impl AdminRefusal {
         let more = (*more > 0).then(|| t!("import-more-problems", count = more));
         problems.iter().map(ToString::to_string).chain(more).collect()
     }
+}
+
+fn invalid_because(field: &str, reason: &str) -> String {
+    format!("{} {reason}", crate::import::invalid(field))
 }
 
 impl From<Refusal> for AdminRefusal {

@@ -133,10 +133,11 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
         hosts: [old.hosts.as_slice(), &new.hosts].concat(),
         paths: [old.paths.as_slice(), &new.paths].concat(),
     };
-    let mut methods = vec![Method::get(), Method::post()];
-    for method in both.paths.iter().flat_map(|rule| &rule.methods) {
-        if !methods.contains(method) {
-            methods.push(method.clone());
+    // One method stands for all those that no rule names.
+    let mut methods = vec![Method::get()];
+    for method in both.paths.iter().flat_map(|rule| rule.methods.clone()).chain(Method::parse("ANY-OTHER")) {
+        if !methods.contains(&method) {
+            methods.push(method);
         }
     }
     let old_rules = before.rules().unwrap_or_default();

@@ -110,14 +110,14 @@ kinds! {
     NOT_ENROLLED: NOT_FOUND "not-enrolled" "Factor not found" "The factor does not exist or belongs to someone else.";
     NO_API_KEY: NOT_FOUND "no-api-key" "API key not found"
         "This API key was not sent to this email address, or it was not activated within 24 hours.";
-    NO_ADMIN_OBJECT: NOT_FOUND "no-such-object" "Not found" "There is no such account, invitation or hardware token.";
+    NO_ADMIN_OBJECT: NOT_FOUND "no-such-object" "Not found" "There is no such account, invitation, group, application or hardware token.";
     NO_VAULT: NOT_FOUND "no-vault" "Vault not found" "There is no vault for this user hash, or it is empty.";
     NO_QUORUM_SESSION: NOT_FOUND "no-quorum-session" "Quorum session not found" "There is no quorum session with this id.";
     NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id, or nobody used it for 400 days.";
     METHOD: METHOD_NOT_ALLOWED "method" "Method not allowed" "This path does not support the method. `Allow` lists those that it supports.";
 
     ADMIN_CONFLICT: CONFLICT "conflict" "Conflict"
-        "The change conflicts with the current state: an address is taken, several accounts match, or it would remove the last administrator.";
+        "The change conflicts with the current state: a name or an address is taken, several accounts match, a group is in use, or it would remove the last administrator.";
     ALREADY_ENROLLED: CONFLICT "already-enrolled" "Factor already exists" "A confirmed factor of this kind already exists. Remove it first.";
     TOO_MANY_KEYS: CONFLICT "too-many-keys" "Too many security keys" "There are already 20 security keys.";
     ADDRESS_OF_ACCOUNT: CONFLICT "address-of-account" "Account email address"

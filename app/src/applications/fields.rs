@@ -112,6 +112,8 @@ pub enum InvalidField {
     PathRule(String),
     /// An earlier rule covers all of the rule for this path, or makes a part of it public.
     ShadowedPath(String),
+    /// A rule for `/` leaves the settings of the application itself without effect.
+    RuleForAllPaths,
     Public,
     RedirectUris,
     PostLogoutRedirectUris,
@@ -135,7 +137,7 @@ impl InvalidField {
             Self::LevelFrom => "level_from",
             Self::Fresh => "fresh",
             Self::Hosts => "hosts",
-            Self::Paths | Self::PathRule(_) | Self::ShadowedPath(_) => "paths",
+            Self::Paths | Self::PathRule(_) | Self::ShadowedPath(_) | Self::RuleForAllPaths => "paths",
             Self::Public => "public",
             Self::RedirectUris => "redirect_uris",
             Self::PostLogoutRedirectUris => "post_logout_redirect_uris",
@@ -161,6 +163,7 @@ impl InvalidField {
             Self::Paths => t!("application-expects-paths"),
             Self::PathRule(path) => t!("application-expects-path-rule", path = path),
             Self::ShadowedPath(path) => t!("application-expects-path-order", path = path),
+            Self::RuleForAllPaths => t!("application-expects-path-below-root"),
             Self::Public => t!("application-expects-public"),
             Self::RedirectUris | Self::PostLogoutRedirectUris => t!("application-expects-redirect-uris"),
             Self::Algorithm => t!("application-expects-algorithm"),
@@ -399,7 +402,7 @@ fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
             Some(path) => return Err(InvalidField::ShadowedPath(path.to_string())),
             // A last rule that makes `/` public protects only the paths before it.
             None if !is_restricted(&list[earlier]) && list[..earlier].iter().any(is_restricted) => {}
-            None => return Err(InvalidField::ShadowedPath("/".to_owned())),
+            None => return Err(InvalidField::RuleForAllPaths),
         }
     }
     Ok(())
