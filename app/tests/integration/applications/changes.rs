@@ -1,6 +1,6 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::{AdminRefusal, AuditQuery};
 use postern_app::gate::UseCaseError;
 use postern_core::model::Role;
 use serde_json::json;
@@ -112,4 +112,14 @@ async fn instance_that_cannot_learn_of_changes_admits_nobody() {
     }
     app.store.set_down(false);
     assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), ADMITTED);
+}
+
+#[tokio::test]
+async fn audit_log_finds_a_stored_application_by_its_name_and_by_its_host() {
+    let app = portal().await;
+    add(&app, json!({})).await.done();
+    for (text, count) in [("Wiki", 1), ("wiki.example.org", 1), ("notes.example.org", 0)] {
+        let query = AuditQuery { application: Some(text.to_owned()), ..AuditQuery::default() };
+        assert_eq!(app.portal.admin.audit_events(&query, None).await.done().items.len(), count, "{text}");
+    }
 }

@@ -83,3 +83,14 @@ async fn change_to_a_file_is_audited_once_by_all_instances_together() {
     let expected = ["registered", "changed", "removed"].map(|action| format!("application.{action} notes.example.org"));
     assert_eq!(audited(&app, "application").await, expected);
 }
+
+#[tokio::test]
+async fn host_that_is_already_closed_does_not_prevent_a_reload() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({})).await.done();
+    let app = with_file(app, &[("wiki.example.org", "everyone")]);
+    let with_notes = file(&[("wiki.example.org", "everyone"), ("notes.example.org", "everyone")]);
+    app.portal.applications.reload(with_notes).await.expect("a reload");
+    assert_eq!(open(&carol, "https://notes.example.org/").await, ADMITTED);
+}

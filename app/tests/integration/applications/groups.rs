@@ -3,6 +3,9 @@
 use std::collections::BTreeSet;
 
 use postern_app::admin::AdminRefusal;
+use postern_app::gate::UseCaseError;
+use postern_app::users::tables;
+use postern_core::port::{Expect, Key, Store as _, Write};
 use serde_json::json;
 
 use super::setup::{
@@ -10,6 +13,8 @@ use super::setup::{
     portal, with_file,
 };
 use crate::accounts::applications::{Client, register};
+use crate::accounts::setup::BOB;
+use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ResultExt, TestApp, after};
 
 /// Returns each group's name and its number of members.
@@ -160,4 +165,36 @@ async fn every_change_to_a_group_is_audited() {
         "group.deleted all",
     ];
     assert_eq!(audited(&app, "group").await, expected);
+}
+
+#[tokio::test]
+async fn restore_over_a_store_that_has_lost_data_does_not_revive_a_deleted_group() {
+    let app = portal().await;
+    member(&app, CAROL, &["staff"]).await;
+    let bob = member(&app, BOB, &[]).await;
+    let backup = back_up(&app.portal, app.now()).await;
+    app.portal.admin.delete_group(&group("staff")).await.done();
+    // Once an account is missing, a restore takes no missing record for a deleted one.
+    app.store
+        .delete(&tables::user(bob.context.session.user).untyped(), Expect::Anything, app.now())
+        .await
+        .expect("a store");
+    restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+    let restored = app.second_instance().await;
+    assert_eq!(groups(&restored).await, []);
+}
+
+#[tokio::test]
+async fn member_of_a_corrupt_group_is_admitted_nowhere_and_stays_a_member() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &["contractors"]).await;
+    let bob = member(&app, BOB, &[]).await;
+    let id = app.portal.admin.groups().await.done().remove(0).id;
+    let key = Key::ordered(Key::identity_slot("applications"), "group", &id);
+    app.store.write(Write::new(key, Expect::Anything, b"corrupt".to_vec(), None), app.now()).await.expect("a store");
+    add(&app, json!({})).await.done();
+    app.portal.admin.add_to_group(&CAROL, &group("staff")).await.done();
+    let result = pass(&carol, WIKI).await;
+    assert!(matches!(result, Err(UseCaseError::InternalError(_))), "{result:?}");
+    assert_eq!(open(&bob, WIKI).await, ADMITTED);
 }

@@ -96,3 +96,12 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     assert_eq!(app.store.records(), before);
     assert_eq!(admin.application("Wiki").await.done().application.level, 1);
 }
+
+#[tokio::test]
+async fn change_that_only_affects_methods_without_a_rule_is_listed() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "paths": [{ "path": "/", "methods": ["GET", "POST"], "who": ["everyone"] }] }))
+        .await
+        .done();
+    assert_eq!(affected(&preview(&app, json!({ "who": ["group:it"] })).await), ["ada.byron ida", "", ""]);
+}

@@ -82,3 +82,13 @@ async fn start_needs_a_stricter_level_and_a_time_in_the_future() {
         assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::LevelFrom), "level {level} from {from}");
     }
 }
+
+#[tokio::test]
+async fn removing_the_start_cancels_the_upcoming_level() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add_wiki_with_upcoming_level(&app).await;
+    change_wiki(&app, json!({ "level_from": "" })).await.done();
+    app.advance(MINUTE * 10);
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+}

@@ -106,7 +106,7 @@ async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
     let app = portal().await;
     let root = json!({ "path": "/", "public": true });
     let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/".to_owned())));
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RuleForAllPaths));
     add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
     assert_eq!(request_as_stranger(&app, "GET", "/news").await, ADMITTED);
     assert_eq!(request_as_stranger(&app, "GET", "/news/../admin").await, NEEDS_SIGN_IN);

@@ -3,7 +3,7 @@
 use postern_app::applications::ApplicationFields;
 use postern_core::testing::Authenticator;
 use reqwest::StatusCode;
-use testkit::app::{Backend, TestApp};
+use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::wait::until;
 
