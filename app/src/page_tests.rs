@@ -182,15 +182,15 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 24] = [
+const REPEATABLE_FORMS: [&str; 26] = [
     "/admin/account",
     "/admin/accounts",
     "/admin/application",
     "/admin/audit",
     "/forms/account/address/another",
     "/forms/account/distrust",
-    "/forms/account/end-session",
     "/forms/account/export",
+    "/forms/account/sign-out-device",
     "/forms/admin/audit/verify",
     "/forms/admin/demo",
     "/forms/clients/another",
@@ -198,6 +198,8 @@ const REPEATABLE_FORMS: [&str; 24] = [
     "/forms/email-code/another",
     "/forms/hotp/begin",
     "/forms/hotp/start-over",
+    "/forms/oidc/continue",
+    "/forms/oidc/switch-account",
     "/forms/phone/forget",
     "/forms/phone/press",
     "/forms/session/begin",

@@ -77,7 +77,7 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.require(ReadAccounts)?;
-        let catalog = self.registry.refresh().await?;
+        let catalog = self.registry.current().await?;
         let page = self
             .people
             .page(&query.parse(catalog.groups())?, query.order()?, self.open_cursor(cursor)?, PAGE_SIZE)

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::metrics;
 use postern_core::model::{FactorId, GrantId, SessionHandle, User, UserId};
-use postern_core::port::{Expect, Key, MAX_COMMIT_SIZE, Revision};
+use postern_core::port::{Expect, MAX_COMMIT_SIZE, Revision};
 
 use super::grant::Grant;
 use super::logout::LogoutQueue;
@@ -221,9 +221,8 @@ impl Grants {
 
     /// Deletes the invalid grants of all accounts. A failure for one account is only logged.
     pub async fn sweep(&self) -> Result<(), InternalError> {
-        let name = users::tables::GRANT_INDEX;
-        for slot in self.backend.store.slots(name, self.backend.now()).await? {
-            if let Some(id) = users::tables::owner(&Key::new(slot, name)) {
+        for slot in self.backend.store.slots(users::tables::GRANT_INDEX, self.backend.now()).await? {
+            if let Some(id) = users::tables::owner_of_slot(&slot) {
                 metrics::best_effort("grant sweep", self.end_invalid(id, &[]).await);
             }
         }

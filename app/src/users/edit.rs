@@ -31,7 +31,7 @@ pub(crate) struct Derived {
     pub(super) row: Option<PersonRow>,
     pub(super) is_administrator: bool,
     pub(super) has_grants: bool,
-    /// The factors that each session has proved.
+    /// The factors that each session has proved. Only grants need them.
     pub(super) proofs: Vec<(SessionHandle, FactorId)>,
     pub(super) disabled_at: Option<Timestamp>,
     pub(super) last_report: Option<ChangeNumber>,
@@ -42,12 +42,14 @@ pub(crate) struct Derived {
 impl Derived {
     pub(super) fn of(user: &User, now: Timestamp) -> Self {
         let account = user.account.as_ref();
-        let proofs = user.sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
+        let has_grants = account.is_some_and(|account| account.has_grants);
+        let sessions = if has_grants { user.sessions.as_slice() } else { &[] };
+        let proofs = sessions.iter().flat_map(|it| it.proofs.iter().map(|proof| (it.handle, proof.factor)));
         Self {
             unique_keys: UniqueKeys::of(user, now),
             row: PersonRow::of(user),
             is_administrator: user.is_administrator(),
-            has_grants: account.is_some_and(|account| account.has_grants),
+            has_grants,
             proofs: proofs.collect(),
             disabled_at: account.and_then(|account| account.disabled_at),
             last_report: account.and_then(|account| account.changes.last_report()),

@@ -34,6 +34,11 @@ pub fn owner(key: &Key) -> Option<UserId> {
     key.identity_owner()?.parse().ok()
 }
 
+/// Returns the user to whom a slot belongs.
+pub(crate) fn owner_of_slot(slot: &str) -> Option<UserId> {
+    owner(&Key::new(slot, USER))
+}
+
 /// A visitor or an account.
 pub fn user(id: UserId) -> RecordKey<User> {
     RecordKey::new(slot(id), USER)

@@ -92,7 +92,7 @@ enum Command {
     /// Imports and assigns hardware tokens
     #[command(after_help = examples(&["tokens import delivery.pskc"]))]
     Tokens(TokensArgs),
-    /// Protects applications, with OpenID Connect or behind a reverse proxy
+    /// Manages applications and who may open them
     #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
     Apps(AppsArgs),
     /// Exports and verifies the audit log
@@ -297,7 +297,7 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 37;
+    const SCREEN_ROWS: usize = 38;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {

@@ -149,7 +149,9 @@ async fn change_has_exactly_one_event_wherever_the_process_dies() {
         let successor = app.second_instance().await;
         chain(&successor).await;
         let groups = successor.portal.admin.account(&ADA).await.done().groups;
-        assert_eq!(events(&successor, &action("group")).await.len(), groups.len(), "after {calls} calls");
+        for name in ["group.created", "group.joined"] {
+            assert_eq!(events(&successor, &action(name)).await.len(), groups.len(), "{name} after {calls} calls");
+        }
         assert_eq!(problems(&successor).await, [""; 0]);
         if has_survived {
             break;

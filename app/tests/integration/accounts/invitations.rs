@@ -89,6 +89,7 @@ async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
         let expected = [
             "Invited: 1. Already invited: 0. Already have an account: 0. Inactive or without an address: 1.",
             "Groups given: staff (1)",
+            "New groups, which were created: staff",
             &format!("Ignored columns: {ignored}"),
             "bruno@example.org: Skipped, because the file marks the person as suspended or disabled.",
         ];

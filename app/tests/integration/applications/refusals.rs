@@ -8,8 +8,10 @@ use serde_json::json;
 
 use super::setup::{CAROL, NEEDS_LEVEL_2, NOT_LISTED, SECOND, WIKI, add, check, member, open, portal, with_file};
 use crate::accounts::applications::{Client, register};
-use crate::accounts::setup::{BOB, HOUR, MINUTE, STEP_UP_WINDOW};
+use crate::accounts::setup::{HOUR, MINUTE, STEP_UP_WINDOW};
 use crate::harness::{ResultExt, TestApp};
+
+const BOB: &str = "bob@example.org";
 
 async fn refusals(app: &TestApp) -> Vec<RefusalView> {
     app.portal.admin.application("Wiki").await.done().refusals

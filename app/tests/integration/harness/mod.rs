@@ -120,7 +120,8 @@ impl TestApp {
 
     /// Declares the rules of the gate, as `gate.rules_file` does.
     pub fn declare_rules(&self, gate: GateSettings) {
-        self.portal.applications.declare(Declarations { gate, applications: Vec::new() });
+        let applications = self.portal.applications.last_known().declarations().applications.clone();
+        self.portal.applications.declare(Declarations { gate, applications });
     }
 
     pub fn now(&self) -> Timestamp {

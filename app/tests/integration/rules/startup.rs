@@ -41,7 +41,7 @@ impl Deployment {
 async fn empty_store_is_initialised_and_reopens_with_same_master_key() {
     let deployment = Deployment::default();
     let app = deployment.start_with(&[1]).await.expect("open");
-    assert_eq!(deployment.record("version").await.as_deref(), Some(b"6".as_slice()));
+    assert_eq!(deployment.record("version").await.as_deref(), Some(b"7".as_slice()));
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     let records = (deployment.record("canary").await, deployment.record("lookup-key").await);
@@ -64,7 +64,7 @@ async fn wrong_or_missing_master_key_fails_startup_without_modifying_store() {
     assert!(matches!(deployment.start_with(&[]).await.err(), Some(OpenError::NoMasterKey)));
     assert_eq!(deployment.identity().await, records);
     deployment.start_with(&[1]).await.expect("open");
-    assert_eq!(deployment.record("version").await.as_deref(), Some(&b"6"[..]));
+    assert_eq!(deployment.record("version").await.as_deref(), Some(&b"7"[..]));
 }
 
 #[tokio::test]
@@ -90,7 +90,7 @@ async fn new_master_key_encrypts_but_old_key_is_required_until_rotation() {
 
 #[tokio::test]
 async fn unsupported_store_version_fails_startup() {
-    for version in ["1", "4", "7", "10", "two", "", "-1"] {
+    for version in ["1", "4", "8", "10", "two", "", "-1"] {
         let deployment = Deployment::default();
         deployment.start_with(&[1]).await.expect("open");
         deployment.put("version", version.as_bytes()).await;
@@ -232,7 +232,7 @@ async fn swapped_store_fails_readiness() {
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::OtherStore));
     deployment.store.restore_snapshot(&before);
     assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
-    deployment.put("version", b"7").await;
+    deployment.put("version", b"8").await;
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::NewerStore));
 }
 

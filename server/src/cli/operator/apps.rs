@@ -11,7 +11,7 @@ use crate::cli::examples;
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AppsCommand {
-    /// Adds an application. For OpenID Connect, prints its client id and secret
+    /// Adds an application. Without --group and --who, it admits every account
     #[command(group = ArgGroup::new("connection").args(["hosts", "redirect_uris"]).required(true))]
     #[command(after_help = examples(&[
         "apps add Wiki --host wiki.example.org --group staff",
@@ -20,7 +20,7 @@ pub enum AppsCommand {
     Add {
         /// The name that people see
         name: String,
-        /// For a browser or native application: it gets no secret, and must use PKCE
+        /// Has no secret, and must use PKCE
         #[arg(long, conflicts_with = "hosts", help_heading = "OpenID Connect")]
         public: bool,
         #[command(flatten)]
@@ -32,7 +32,7 @@ pub enum AppsCommand {
     /// Shows an application's settings and its last refusals
     #[command(after_help = examples(&["apps show Wiki"]))]
     Show(App),
-    /// Changes an application, and says whom that affects. A list replaces the earlier one, and '' removes a setting
+    /// Changes an application. A list replaces the old one; '' removes a setting
     #[command(after_help = examples(&["apps update Wiki --level 3 --from 2027-03-22 --dry-run"]))]
     Update {
         #[command(flatten)]
@@ -40,10 +40,10 @@ pub enum AppsCommand {
         /// A new name
         #[arg(long, value_name = "NAME")]
         rename: Option<String>,
-        /// The day (UTC) or time at which a stricter level starts. Without it, --level applies at once
+        /// The day (UTC) on which a stricter --level starts
         #[arg(long, value_name = "DATE")]
         from: Option<String>,
-        /// Only says who would lose access or have to add a factor
+        /// Only says whom the change would affect
         #[arg(long)]
         dry_run: bool,
         #[command(flatten)]
@@ -78,51 +78,50 @@ pub struct App {
 /// What `add` and `update` can set.
 #[derive(Debug, Args, Serialize, Deserialize)]
 pub struct AppSettings {
-    /// Admits the members of this group. Can be repeated
+    /// Admits the members of a group (repeatable)
     #[arg(long = "group", value_name = "GROUP")]
     groups: Vec<GroupName>,
-    /// Admits an address, @domain or everyone. Can be repeated. Without --group and --who, `add` admits everyone
+    /// Admits an address, @domain or everyone (repeatable)
     #[arg(long)]
     who: Vec<String>,
-    /// The minimum level: 1, 2 or 3. A new application has 2
+    /// The minimum level: 1, 2 (at first) or 3
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u8).range(1..=3))]
     level: Option<u8>,
-    /// How recently a factor must have been verified, such as 10m
+    /// The maximum age of the last proof, such as 10m
     #[arg(long, value_name = "DURATION", value_parser = parse_optional_seconds)]
     fresh: Option<u64>,
     /// What the application is for
     #[arg(long, value_name = "TEXT")]
     description: Option<String>,
-    /// Where people open it. Default: the root of the first host or redirect URI
+    /// Where people open it, if not at its root
     #[arg(long)]
     url: Option<String>,
-    /// A host within gate.cookie_domains. Can be repeated
+    /// A host within gate.cookie_domains (repeatable)
     #[arg(long = "host", value_name = "HOST", help_heading = "Reverse proxy")]
     hosts: Vec<String>,
-    /// A path that differs, such as '/assets public' or '/admin who=group:it level=3 fresh=10m methods=GET,POST'. What a
-    /// rule leaves out follows the application. Can be repeated; the first rule that matches applies
+    /// Such as '/assets public' or '/admin who=group:it level=3 fresh=10m methods=GET,POST' (repeatable; first match wins)
     #[arg(long = "path", value_name = "RULE", value_parser = parse_path_rule, help_heading = "Reverse proxy")]
     paths: Vec<PathRuleFields>,
-    /// Where people return after signing in. Can be repeated
+    /// The target after sign-in (repeatable)
     #[arg(long = "redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
     redirect_uris: Vec<String>,
-    /// Allows redirect URIs with http on a private network
+    /// Allows http on private networks
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
-    #[arg(help_heading = "OpenID Connect")]
+    #[arg(hide_possible_values = true, help_heading = "OpenID Connect")]
     allow_http: Option<bool>,
-    /// A scope that is granted without being requested, such as groups or offline_access. Can be repeated
+    /// Granted without a request (repeatable)
     #[arg(long = "scope", value_name = "SCOPE", help_heading = "OpenID Connect")]
     scopes: Vec<String>,
-    /// How long a refresh token works after its last use. A new application has 30d
+    /// From a token's last use; 30d at first
     #[arg(long, value_name = "DURATION", value_parser = parse_seconds, help_heading = "OpenID Connect")]
     refresh_lifetime: Option<u64>,
-    /// The signature of ID tokens: RS256 (the default) or ES256
+    /// For ID tokens: RS256 (at first) or ES256
     #[arg(long, value_name = "NAME", help_heading = "OpenID Connect")]
     algorithm: Option<String>,
-    /// Where people may return after signing out. Can be repeated
+    /// A target after sign-out (repeatable)
     #[arg(long = "post-logout-redirect-uri", value_name = "URI", help_heading = "OpenID Connect")]
     post_logout_redirect_uris: Vec<String>,
-    /// Where the application is told that a session has ended
+    /// Where logouts are sent
     #[arg(long, value_name = "URI", help_heading = "OpenID Connect")]
     backchannel_logout_uri: Option<String>,
 }

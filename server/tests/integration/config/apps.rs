@@ -80,9 +80,9 @@ fn invalid_value_is_reported_with_its_key_and_line() {
         ("post_logout_redirect_uris", "['/']", "full URIs"),
         ("backchannel_logout_uri", "'wiki.example.org'", "http or https URL"),
         ("url", "'javascript:alert(1)'", "http or https URL"),
-        ("level", "4", "1, 2 or 3"),
+        ("level", "4", "from 1 to 3"),
         ("level", "true", "expected a string or an integer"),
-        ("level", "''", "value is empty"),
+        ("level", "''", "from 1 to 3"),
         ("fresh", "'1s'", "from 30s to 30d"),
         ("who", "['staff']", "group:name"),
         // These would otherwise admit everybody.

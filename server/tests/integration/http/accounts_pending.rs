@@ -19,7 +19,7 @@ struct OwnerData {
     /// Factor names, which may appear only on the second-factor page.
     names: Vec<String>,
     factor: String,
-    session: String,
+    device: String,
 }
 
 const FACTOR_NAME: &str = "Violet telephone";
@@ -31,23 +31,23 @@ async fn create_owner(app: &TestApp) -> (Owner, OwnerData) {
     assert_eq!(renamed.status, 303);
     let mut other = owner.sign_in_again(app, ADA).await;
     let mut secrets = vec![owner.phone.secret().to_owned()];
-    let mut session = String::new();
+    let mut device = String::new();
     for browser in [&mut owner.browser, &mut other] {
         let page = browser.open("/account").await;
-        session = page.attribute("input[name='session']", "value").expect("a handle");
-        secrets.extend([session.clone(), browser.session_id().to_owned()]);
+        device = page.attribute("input[name='device']", "value").expect("a handle");
+        secrets.extend([device.clone(), browser.session_id().to_owned()]);
         secrets.push(browser.device().expect("a device cookie").to_owned());
     }
     for factor in factors(&mut owner.browser).await {
         secrets.push(factor["id"].as_str().expect("an id").to_owned());
     }
     let factor = factor_id(&mut owner.browser, "totp").await;
-    (owner, OwnerData { secrets, names: vec![FACTOR_NAME.to_owned()], factor, session })
+    (owner, OwnerData { secrets, names: vec![FACTOR_NAME.to_owned()], factor, device })
 }
 
 fn body(path: &str, data: &OwnerData) -> String {
     let factor = &data.factor;
-    let session = &data.session;
+    let device = &data.device;
     match path {
         "/api/v1/otp" => json!({ "email": GRACE }).to_string(),
         path if path.starts_with("/api/") => {
@@ -62,7 +62,7 @@ fn body(path: &str, data: &OwnerData) -> String {
         path if OIDC_PAGES.contains(&path) => "client_id=postern-demo".to_owned(),
         path if path.contains("delete") => format!("address={ADA}"),
         path if path.ends_with("/keep") => format!("keep%5B%5D={factor}"),
-        _ => format!("code=123456&factor={factor}&session={session}&name=Mine&key={factor}&entry={factor}"),
+        _ => format!("code=123456&factor={factor}&device={device}&name=Mine&key={factor}&entry={factor}"),
     }
 }
 

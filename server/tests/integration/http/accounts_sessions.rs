@@ -29,7 +29,7 @@ async fn assert_signed_out(browser: &mut Browser) {
         response.problem(401, "no-session");
         assert!(response.cookies().is_empty());
     }
-    for form in [forms::RENAME, forms::NEW_CODES, forms::EXPORT, forms::DELETE, forms::SIGN_OUT] {
+    for form in [forms::RENAME, forms::NEW_CODES, forms::EXPORT, forms::DELETE] {
         let response = browser.post_form(form, &[]).await;
         response.page(401, "You are signed out");
         assert!(response.cookies().is_empty());

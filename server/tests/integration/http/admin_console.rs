@@ -226,6 +226,8 @@ async fn api_routes_allow_exactly_their_roles() {
             let path = path.replace("{serial}", "TK9") + query;
             let response = call(&app, &token, method, &path, body).await;
             assert_eq!(response.status, if roles.contains(&role) { *status } else { 403 }, "{role:?} {method} {path}");
+            // Invalid tokens are rate limited.
+            app.advance(60);
             assert_eq!(call(&app, &token[..token.len() - 1], method, &path, body).await.status, 401, "{path}");
         }
 
@@ -267,8 +269,11 @@ async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_
     };
     assert!(upload(ANSI).await[0].starts_with("Line 2: The text is not UTF-8"));
     let summary = upload(PEOPLE.as_bytes()).await;
-    assert_eq!(summary[..2], ["Groups given: staff (1)", "Ignored columns: office"]);
-    assert!(summary[2].starts_with("old@example.org: Skipped"), "{summary:?}");
+    assert_eq!(
+        summary[..3],
+        ["Groups given: staff (1)", "New groups, which were created: staff", "Ignored columns: office"]
+    );
+    assert!(summary[3].starts_with("old@example.org: Skipped"), "{summary:?}");
 
     let token = create_token(&mut browser, Administrator).await;
     let import = async |file: &str| {

@@ -53,7 +53,7 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     // Standalone pages allow their inline style by CSP hash, which cannot be recomputed from a HEAD response.
     let is_standalone = matches!(
         (response.path.as_str(), response.status),
-        (_, 421) | ("/gate" | "/oidc/continue", 410) | ("/oidc/authorize", 400)
+        (_, 421) | ("/gate" | "/oidc/continue" | "/forms/oidc/continue", 410) | ("/oidc/authorize", 400)
     );
     if is_standalone && response.header("content-type") == Some("text/html; charset=utf-8") {
         let is_head = response.body.is_empty();

@@ -221,14 +221,17 @@ async fn cancelled_request_does_not_keep_its_connection_open() {
 async fn evicted_connection_closes_even_if_client_is_unresponsive() {
     let idle = Duration::from_hours(1);
     let portal = Portal::open(ConnectionLimits { idle, ..ConnectionLimits::default() }).await;
-    let mut first = portal.connect_silent().await;
-    let mut others = Vec::new();
-    for _ in 1..8 {
-        others.push(portal.connect_silent().await);
+    let mut silent = Vec::new();
+    for _ in 0..8 {
+        silent.push(portal.connect_silent().await);
     }
-    get(&mut portal.connect(WINDOW).await, "/healthz", &[]).await.expect("the first one makes room");
+    get(&mut portal.connect(WINDOW).await, "/healthz", &[]).await.expect("one of them makes room");
     // The read may fail, because the server closes without waiting for the client.
-    while first.read_buf(&mut Vec::new()).await.is_ok_and(|length| length > 0) {}
+    let closed = async |mut stream: TlsStream<TcpStream>| {
+        while stream.read_buf(&mut Vec::new()).await.is_ok_and(|length| length > 0) {}
+    };
+    // The server may see the connections become idle in another order than that of their responses.
+    futures::future::select_all(silent.into_iter().map(|stream| Box::pin(closed(stream)))).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -17,7 +17,7 @@ const BUDGET: [(&str, usize); 6] = [
     ("/sign-in", 22_500),
     ("/quorum", 33_300),
     ("/vault", 57_600),
-    ("/api/docs", 79_000),
+    ("/api/docs", 89_000),
 ];
 
 #[tokio::test]

@@ -40,7 +40,7 @@ on_each_store! {
         let passed = put(&mut browser, response.clone()).await;
         let body = passed.expect(200);
         assert_eq!((&body["status"], body["id"].as_str().map(str::len)), (&json!(true), Some(22)));
-        assert_eq!(passed.cookies().len(), 2, "the session and the device");
+        assert_eq!(passed.cookies().len(), 3, "the session, the device and the accounts");
         assert_ne!(browser.session_id(), before);
         assert_eq!(level(&mut browser).await, 3);
         put(&mut browser, response).await.problem(409, "signed-in");

@@ -148,7 +148,8 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
         }
     }
     declare(app, "forge", None, application_fields("Forge"));
-    let rows: [Row<'_>; 4] = [
+    let rows: [Row<'_>; 5] = [
+        ("/forms/admin/applications/remove-previous-secret", "none", &[("id", &id)]),
         (&replace, "public", &[("id", &public_id)]),
         (&replace, "read-only", &[("id", "forge")]),
         (&change, "read-only", &[("id", "forge")]),

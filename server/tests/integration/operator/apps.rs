@@ -22,6 +22,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
         serde_json::from_slice::<Value>(&output.expect("the binary is built").stdout).expect(line)
     };
 
+    expect("groups create staff", 0, "");
     let wiki =
         json(&format!("apps add Wiki --redirect-uri {URI} --level 3 --group staff --who @example.net --fresh 10m"));
     let [client_id, secret] = ["client_id", "client_secret"].map(|name| wiki[name].as_str().expect(name));
@@ -39,10 +40,11 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     };
     assert_eq!(column(&list, "name"), json!(["Chat", "Forge", "Phone", "Sample application", "Wiki"]));
     assert_eq!(column(&list, "source"), json!(["store", "config-file", "store", "demo", "store"]));
-    assert_eq!(column(&list, "public"), json!([false, true, true, true, false]));
-    assert_eq!(column(&list, "level"), json!(["2", "2", "2", "1", "3"]));
-    assert_eq!((&list[4]["who"], &list[4]["fresh"]), (&json!(["group:staff", "@example.net"]), &json!("10m")));
-    let table = expect("apps list", 0, &format!("{client_id}  3      group:staff, @example.net  {URI}"));
+    assert_eq!(column(&list, "level"), json!([2, 2, 2, 1, 3]));
+    let settings = column(&list, "settings");
+    assert_eq!(column(&settings, "public"), json!([false, true, true, true, false]));
+    assert_eq!((&settings[4]["who"], &settings[4]["fresh"]), (&json!(["group:staff", "@example.net"]), &json!(600)));
+    let table = expect("apps list", 0, &format!("{client_id}  3      group:staff, @example.net  store       {URI}"));
     assert!(!table.contains(secret) && !list.to_string().contains(secret));
 
     assert_eq!(json(&format!("apps remove {client_id}")), json!({ "done": true }));

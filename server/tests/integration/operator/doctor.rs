@@ -46,6 +46,7 @@ async fn doctor_lists_what_strangers_can_do() {
 #[tokio::test]
 async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
     let postern = Postern::embedded().await.with_account().await;
+    assert_eq!(postern.run(&["groups", "create", "finance"], &[], &[]).0, 0);
     for (name, who) in [("Payroll", &[][..]), ("Treasury", &["--group", "finance"])] {
         let add = ["apps", "add", name, "--redirect-uri", "https://app.example.org/callback", "--level", "3"];
         assert_eq!(postern.run(&[&add, who].concat(), &[], &[]).0, 0);
@@ -75,7 +76,7 @@ async fn doctor_names_level_3_without_groups_where_sign_up_is_self_service() {
         postern.run(&["doctor"], &settings, &[]).1
     };
     let self_service = output("example.org");
-    assert!(self_service.contains("limit `who` to groups for Payroll, vpn.example.org\n"), "{self_service}");
+    assert!(self_service.contains("level 3: Payroll, vpn.example.org: "), "{self_service}");
     let closed = output("closed");
     assert!(closed.contains("strangers: ") && !closed.contains("level 3"), "{closed}");
 }

@@ -49,13 +49,13 @@ fn exercise_commands(postern: &Postern) {
         (&json!("Unblocked"), &json!("an operator of the portal"))
     );
 
-    assert_eq!(postern.json(&["group", "add", ADA, "Staff"]), json!({ "done": true }));
+    assert_eq!(postern.json(&["group", "add", ADA, "Staff"]), json!({ "done": true, "group_created": true }));
     postern.accounts(&["group", "add", ADA, "admins"]).expect("the command succeeds");
-    assert_eq!(postern.json(&["list"])[0]["groups"], json!(["admins", "staff"]));
+    assert_eq!(postern.json(&["list"])[0]["groups"], json!(["admins", "Staff"]));
     postern.accounts(&["group", "remove", ADA, "admins"]).expect("the command succeeds");
-    assert_eq!(postern.json(&["group", "list"]), json!({ "staff": ["Ada@example.org"] }));
+    assert_eq!(postern.json(&["group", "list"]), json!({ "Staff": ["Ada@example.org"] }));
     let groups = postern.accounts(&["group", "list"]).expect("a list");
-    assert_eq!(groups, "GROUP  ACCOUNT\nstaff  Ada@example.org\n");
+    assert_eq!(groups, "GROUP  ACCOUNT\nStaff  Ada@example.org\n");
     postern.accounts(&["group", "add", "bob@example.org", "staff"]).expect_err("there is no account");
 
     let error = postern.accounts(&["reset-factors", ADA]).expect_err("confirmation needs a terminal");

@@ -7,7 +7,6 @@ use proptest::prelude::*;
 use super::*;
 use crate::model::{EmailAddress, FactorId, FactorStrength, GroupName, Proof, Timestamp};
 use crate::rules::level::Level;
-use crate::rules::sign_up::AllowListEntry;
 
 fn restricted(level: u8) -> Access {
     Access::Restricted(Requirement::level(level))
@@ -251,13 +250,7 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     let requirement = |level, fresh: Option<u64>, who: &[&str]| Requirement {
         level,
         max_age: fresh.map(Duration::from_secs),
-        members: who
-            .iter()
-            .map(|who| match who.strip_prefix("group:") {
-                Some(name) => Member::Group(name.parse().expect("a name")),
-                None => Member::Listed(AllowListEntry::parse(who).expect("an entry")),
-            })
-            .collect(),
+        members: who.iter().map(|who| who.parse().expect("a member")).collect(),
         otherwise: None,
     };
     let check_at = |requirement: &Requirement, groups: &[GroupName], time| {
@@ -294,9 +287,10 @@ fn requirement_checks_membership_then_level_then_proof_age() {
     assert_eq!(check(requirement(2, Some(600), &["ada@example.org", "group:admins"]), &[]), Ok(()));
     assert_eq!(check(requirement(2, None, &["group:staff"]), &[staff]), Ok(()));
     assert_eq!(check(requirement(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
-    assert_eq!(check(requirement(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
+    assert_eq!(check(requirement(3, Some(1), &["everyone"]), &[]), Err(Shortfall::Level(3)));
+    assert_eq!(check(requirement(1, None, &[]), &[]), Err(Shortfall::Account));
     // The more recent email code is ignored because the account has a second factor.
-    assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(FactorStrength::Code)));
+    assert_eq!(check(requirement(2, Some(599), &["everyone"]), &[]), Err(Shortfall::Fresh(FactorStrength::Code)));
 }
 
 #[test]
@@ -313,8 +307,8 @@ fn unproved_address_meets_no_requirement() {
         proofs: &proofs,
     };
     let proved = SessionProofs { mailbox_verified_at: Some(now), ..unproved };
-    for who in [None, Some("ada@example.org"), Some("@example.org"), Some("group:staff")] {
-        let members = who.into_iter().map(|who| who.parse().expect("a member")).collect();
+    for who in ["everyone", "ada@example.org", "@example.org", "group:staff"] {
+        let members = vec![who.parse().expect("a member")];
         let requirement = Requirement { members, ..Requirement::level(1) };
         assert_eq!(requirement.check(&unproved, now), Err(Shortfall::Mailbox), "{who:?}");
         assert_eq!(requirement.check(&proved, now), Ok(()), "{who:?}");

@@ -126,7 +126,9 @@ async fn page_shows_refusals_with_their_reasons_and_a_preview_of_claims() {
     assert_shows(&details(&mut browser, &client.id, "").await, "No request was refused");
     let uri = "https://wiki.example.org/<img>";
     client.authorize(&mut app.browser(), &[("redirect_uri", uri)]).await;
+    app.advance(1);
     client.authorize(&mut signed_in(&app, GRACE).await, &[]).await;
+    app.advance(1);
     Client { secret: "mistyped".into(), ..client.clone() }.redeem("code", &[]).await;
     client.redeem(&client.code(&mut browser, &PKCE).await, &[(VERIFIER.0, "short")]).await;
     let page = details(&mut browser, &client.id, "").await;
@@ -134,7 +136,7 @@ async fn page_shows_refusals_with_their_reasons_and_a_preview_of_claims() {
     let expected = [
         ["invalid_grant", "code_verifier"],
         ["invalid_client", "the client secret is wrong"],
-        ["access_denied", "grace.hopper"],
+        ["not_allowed", "grace.hopper"],
         ["redirect_uri is not registered", uri],
     ];
     assert_eq!(rows.len(), expected.len(), "{rows:?}");
