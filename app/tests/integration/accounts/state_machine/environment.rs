@@ -8,8 +8,8 @@ use super::event::{Action, Actor, Event, Threat};
 use super::model::{Device, GROUP, Model, Status};
 use crate::accounts::applications::accepted;
 use crate::accounts::setup::{HOUR, MINUTE, STEP_UP_WINDOW};
-use crate::harness::ResultExt;
 use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{CookieJar, ResultExt};
 
 impl Model {
     /// Forges passkey assertions and exhausts the email rate limit, then checks that the owner is not locked out (G5).
@@ -64,6 +64,16 @@ impl Model {
         self.cookies[1] = self.cookies[0].clone();
     }
 
+    async fn sign_in_after_theft(&mut self, index: Index) {
+        self.steal_cookies();
+        // A sign-in in the same browser ends the stolen session, and one in another browser does not.
+        if index.index(4) > 0 {
+            self.browsers[0] = self.app.visitor().await;
+            self.cookies[0] = CookieJar::default();
+        }
+        self.sign_in(Actor::Owner, &self.address.clone(), false, Some(index).filter(|it| it.index(2) == 0)).await;
+    }
+
     pub async fn apply(&mut self, event: Event, index: Index) -> Option<()> {
         let portal = self.app.portal.clone();
         let address = self.mail_address();
@@ -71,11 +81,7 @@ impl Model {
             Event::Act(actor, action) => self.act(actor, action, index).await?,
             Event::Scenario(action) => Box::pin(self.run_scenario(action, index)).await?,
             Event::Wait(duration) => self.app.advance(duration),
-            Event::StealCookie if self.threat == Threat::StaleCookie => {
-                self.steal_cookies();
-                self.sign_in(Actor::Owner, &address.to_string(), false, Some(index).filter(|it| it.index(2) == 0))
-                    .await;
-            }
+            Event::StealCookie if self.threat == Threat::StaleCookie => self.sign_in_after_theft(index).await,
             Event::ThiefPostsDuringStepUp if self.threat == Threat::StaleCookie => {
                 self.grant_role(index).await?;
                 self.steal_cookies();

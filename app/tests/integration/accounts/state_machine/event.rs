@@ -221,7 +221,7 @@ const ENVIRONMENT: [(Event, u32); 26] = [
     (Event::ApplicationGetsTokens, 5),
     (Event::CodeIsReplayed, 5),
     (Event::Device(DeviceEvent::OwnerSignsOutAfterTimeout), 2),
-    (Event::Device(DeviceEvent::OperatorSignsOut), 2),
+    (Event::Device(DeviceEvent::OperatorSignsOut), 4),
     (Event::Device(DeviceEvent::RefreshResponseIsLost), 2),
     (Event::Device(DeviceEvent::RefreshTokenIsReplayed), 2),
     (Event::Stored(StoredChange::Requirement), 3),
@@ -229,6 +229,6 @@ const ENVIRONMENT: [(Event, u32); 26] = [
     (Event::Stored(StoredChange::RenameGroup), 1),
     (Event::Stored(StoredChange::RecreateGroup), 1),
     (Event::OwnerRecovers, 6),
-    (Event::BackUp, 4),
-    (Event::RestoreBackup, 4),
+    (Event::BackUp, 7),
+    (Event::RestoreBackup, 6),
 ];
