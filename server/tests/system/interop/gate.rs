@@ -436,14 +436,12 @@ async fn check_proxy(app: &TestApp, proxy: &Proxy) {
 }
 
 pub async fn portal() -> (TestApp, NamedTempFile) {
-    portal_on(Backend::Embedded).await
-}
-
-pub async fn portal_on(backend: Backend) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
     let path = file.path().to_string_lossy().into_owned();
-    let app = TestApp::with(backend, &[&SETTINGS[..], &[("POSTERN_GATE_RULES_FILE", path.as_str())]].concat()).await;
+    let app =
+        TestApp::with(Backend::Embedded, &[&SETTINGS[..], &[("POSTERN_GATE_RULES_FILE", path.as_str())]].concat())
+            .await;
     (app, file)
 }
 

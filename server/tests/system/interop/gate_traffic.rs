@@ -12,12 +12,12 @@ use axum::response::sse::{Event, Sse};
 use axum::routing::{get, put};
 use futures::{StreamExt as _, stream};
 use http::HeaderMap;
-use testkit::app::{Backend, TestApp};
+use testkit::app::TestApp;
 use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 
-use crate::interop::gate::{ADA, DEBIAN_NGINX, Proxy, portal_on, sign_in};
+use crate::interop::gate::{ADA, DEBIAN_NGINX, Proxy, portal, sign_in};
 use crate::interop::tool;
 
 /// More than any proxy buffers in memory, or allows by default.
@@ -47,10 +47,9 @@ async fn application(file: Bytes) -> SocketAddr {
 
 /// Adds the user to as many groups as possible, which makes the identity headers large.
 async fn join_groups(app: &TestApp) {
-    let services = postern::app::open_for_command(&app.config()).await.expect("the store opens");
     for number in 0..32 {
         let group = format!("group-{number:026}").parse().expect("a group name");
-        services.admin.add_to_group(&ADA, &group).await.expect("a change");
+        app.services().admin.add_to_group(&ADA, &group).await.expect("a change");
     }
 }
 
@@ -60,8 +59,7 @@ async fn check_traffic(start_proxy: impl AsyncFnOnce(SocketAddr, SocketAddr) -> 
     let path = tempfile::NamedTempFile::new().expect("a file").into_temp_path();
     let file = Bytes::from(file);
     std::fs::write(&path, &file).expect("written");
-    // With Redis, the test can open the store while the portal runs.
-    let (app, _rules) = portal_on(Backend::redis()).await;
+    let (app, _rules) = portal().await;
     let proxy = start_proxy(app.address, application(file.clone()).await).await;
     let (_, cookie) = sign_in(&app, &proxy).await;
     join_groups(&app).await;
