@@ -43,6 +43,11 @@ struct DryRun {
     dry_run: Option<bool>,
 }
 
+/// Refuses every query parameter, so that `dry_run` is not ignored by a route that has no dry run.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct NoParameters {}
+
 /// All applications.
 #[derive(Serialize, ToSchema)]
 struct ApplicationList {
@@ -90,6 +95,7 @@ async fn list_applications(admin: AdminService) -> ApiResult<Json<ApplicationLis
 )]
 async fn register_application(
     admin: AdminService,
+    _: Query<NoParameters>,
     Json(fields): Json<ApplicationFields>,
 ) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
     Ok((StatusCode::CREATED, Json(admin.register_application(&fields).await?)))
@@ -156,7 +162,11 @@ async fn change_application(
         ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
     ),
 )]
-async fn remove_application(admin: AdminService, Path(path): Path<ApplicationPath>) -> ApiResult<StatusCode> {
+async fn remove_application(
+    admin: AdminService,
+    _: Query<NoParameters>,
+    Path(path): Path<ApplicationPath>,
+) -> ApiResult<StatusCode> {
     admin.remove_application(&path.application).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -178,6 +188,7 @@ async fn remove_application(admin: AdminService, Path(path): Path<ApplicationPat
 )]
 async fn replace_secret(
     admin: AdminService,
+    _: Query<NoParameters>,
     Path(path): Path<ApplicationPath>,
 ) -> ApiResult<(StatusCode, Json<ApplicationCredentials>)> {
     Ok((StatusCode::CREATED, Json(admin.replace_application_secret(&path.application).await?)))
@@ -196,7 +207,11 @@ async fn replace_secret(
         ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
     ),
 )]
-async fn remove_previous_secret(admin: AdminService, Path(path): Path<ApplicationPath>) -> ApiResult<StatusCode> {
+async fn remove_previous_secret(
+    admin: AdminService,
+    _: Query<NoParameters>,
+    Path(path): Path<ApplicationPath>,
+) -> ApiResult<StatusCode> {
     admin.remove_previous_secret(&path.application).await?;
     Ok(StatusCode::NO_CONTENT)
 }
@@ -234,6 +249,7 @@ async fn list_groups(admin: AdminService) -> ApiResult<Json<GroupList>> {
 )]
 async fn create_group(
     admin: AdminService,
+    _: Query<NoParameters>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<(StatusCode, Json<GroupView>)> {
     Ok((StatusCode::CREATED, Json(admin.create_group(&fields).await?)))
@@ -257,6 +273,7 @@ async fn create_group(
 )]
 async fn change_group(
     admin: AdminService,
+    _: Query<NoParameters>,
     Path(path): Path<GroupPath>,
     Json(fields): Json<GroupFields>,
 ) -> ApiResult<Json<GroupView>> {
@@ -278,7 +295,11 @@ async fn change_group(
         ErrorResponses<(TokenRoute, AdminObject, StateChange)>,
     ),
 )]
-async fn delete_group(admin: AdminService, Path(path): Path<GroupPath>) -> ApiResult<StatusCode> {
+async fn delete_group(
+    admin: AdminService,
+    _: Query<NoParameters>,
+    Path(path): Path<GroupPath>,
+) -> ApiResult<StatusCode> {
     admin.delete_group(&parse(&path.group, "group")?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

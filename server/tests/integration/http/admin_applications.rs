@@ -93,6 +93,8 @@ async fn misspelt_dry_run_or_member_changes_nothing() {
     ] {
         assert_eq!(api.patch(&format!("/applications/Notes{query}"), body).await.status, 400, "{query}");
     }
+    assert_eq!(api.delete("/applications/Notes?dry_run=true").await.status, 400);
+    assert_eq!(api.post("/groups?dry_run=true", json!({ "name": "staff" })).await.status, 400);
     assert_eq!(api.get("/applications/Notes").await.expect(200)["level"], 1);
 }
 
