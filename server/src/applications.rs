@@ -17,8 +17,9 @@ pub async fn follow_changes(registry: Registry) {
     loop {
         sleep(POLL_INTERVAL).await;
         // The health check reports store errors.
-        if let Err(error) = registry.refresh().await {
-            tracing::debug!(%error, "cannot refresh the applications");
+        match registry.refresh().await {
+            Ok(_) => registry.retry_audit().await,
+            Err(error) => tracing::debug!(%error, "cannot refresh the applications"),
         }
     }
 }
@@ -33,8 +34,7 @@ pub async fn store_requests(monitor: Monitor) {
 
 /// Audits what has changed in the configuration files since the last start, and logs their mistakes.
 pub async fn report_start(services: &Services) {
-    let registry = &services.applications;
-    best_effort("audit event", registry.audit_declarations(&registry.last_known()).await);
+    services.applications.audit_declarations().await;
     log_mistakes(services);
 }
 

@@ -8,6 +8,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, Transaction};
+use postern_core::metrics;
 use postern_core::model::{Group, GroupId, Timestamp};
 use postern_core::port::{Expect, Revision};
 
@@ -43,22 +44,23 @@ struct State {
     catalog: Arc<Catalog>,
     /// When the store last had nothing newer. `None` if it is known to have.
     checked_at: Option<Timestamp>,
+    /// Whether the configuration files have changed while that could not be audited.
+    is_audit_due: bool,
 }
 
 /// Why reloaded files are not applied.
 #[derive(Debug, thiserror::Error)]
-pub enum ReloadError {
-    #[error("the application {application} is stored with a host that these files rule out. {problem}")]
-    Host { application: String, problem: String },
-    #[error(transparent)]
-    Store(#[from] InternalError),
+#[error("the application {application} is stored with a host that these files rule out. {problem}")]
+pub struct ReloadError {
+    pub application: String,
+    pub problem: String,
 }
 
 impl Registry {
     /// Loads the stored applications and groups. Nothing is declared yet.
     pub(crate) async fn open(backend: Arc<Backend>, audit: AuditLog) -> Result<Self, InternalError> {
         let catalog = Catalog::new(Arc::default(), Arc::new(load(&backend).await?), &backend.settings, backend.now());
-        let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()) };
+        let state = State { catalog: Arc::new(catalog), checked_at: Some(backend.now()), is_audit_due: false };
         Ok(Self { backend, audit, state: Arc::new(RwLock::new(state)), loading: Arc::default() })
     }
 
@@ -74,7 +76,7 @@ impl Registry {
     pub async fn current(&self) -> Result<Arc<Catalog>, InternalError> {
         let now = self.backend.now();
         {
-            let State { catalog, checked_at } = &*self.state.read().unwrap_or_else(PoisonError::into_inner);
+            let State { catalog, checked_at, .. } = &*self.state.read().unwrap_or_else(PoisonError::into_inner);
             if checked_at.is_some_and(|at| (at..at + MAX_AGE).contains(&now)) && !is_outdated(catalog, now) {
                 return Ok(Arc::clone(catalog));
             }
@@ -125,36 +127,44 @@ impl Registry {
         self.rebuild(|catalog| (Arc::new(declarations), Arc::clone(&catalog.stored)));
     }
 
-    /// Applies and audits changed configuration files.
+    /// Applies and audits changed configuration files. They may close something, so they apply during an outage too.
     ///
     /// # Errors
-    /// Fails, and changes nothing, if they would close a stored host that is open, or the store is unavailable.
+    /// Fails, and changes nothing, if they would close a stored host that is open.
     pub async fn reload(&self, declarations: Declarations) -> Result<(), ReloadError> {
         if *self.last_known().declarations == declarations {
             return Ok(());
         }
-        let current = self.refresh().await?;
+        let current = self.refresh().await.unwrap_or_else(|_| self.last_known());
         let stored = Arc::clone(&current.stored);
         let changed = Catalog::new(Arc::new(declarations.clone()), stored, &self.backend.settings, self.backend.now());
         for application in changed.applications() {
             let known = current.host_problems(application);
             if let Some((host, problem)) = changed.host_problems(application).iter().find(|it| !known.contains(it)) {
-                return Err(ReloadError::Host {
-                    application: application.name.clone(),
-                    problem: problem.describe(host),
-                });
+                return Err(ReloadError { application: application.name.clone(), problem: problem.describe(host) });
             }
         }
-        self.audit_declarations(&changed).await?;
         self.declare(declarations);
+        self.audit_declarations().await;
         Ok(())
     }
 
-    /// Audits how the declared applications of a catalog differ from those that were audited last, by any instance.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable.
-    pub async fn audit_declarations(&self, catalog: &Catalog) -> Result<(), InternalError> {
+    /// Audits how the declared applications differ from those that were audited last, by any instance. A failure is
+    /// logged, and left to [`Self::retry_audit`].
+    pub async fn audit_declarations(&self) {
+        let result = self.write_audit_events(&self.last_known()).await;
+        self.state.write().unwrap_or_else(PoisonError::into_inner).is_audit_due = result.is_err();
+        metrics::best_effort("audit event", result);
+    }
+
+    /// Audits the declared applications if the last attempt has failed.
+    pub async fn retry_audit(&self) {
+        if self.state.read().unwrap_or_else(PoisonError::into_inner).is_audit_due {
+            self.audit_declarations().await;
+        }
+    }
+
+    async fn write_audit_events(&self, catalog: &Catalog) -> Result<(), InternalError> {
         let in_files = catalog.applications().filter(|it| matches!(it.source, Source::ConfigFile | Source::RulesFile));
         let declared: DeclaredApplications = in_files.map(|it| (it.id.clone(), self.summarize(it))).collect();
         let key = tables::declared_applications();

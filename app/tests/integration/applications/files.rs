@@ -40,7 +40,7 @@ async fn reload_that_would_close_a_stored_host_is_rejected_as_a_whole() {
     let without_cookie_domain = Declarations::default();
     for declarations in [covering("wiki.example.org"), covering("*.example.org"), without_cookie_domain] {
         let result = app.portal.applications.reload(declarations).await;
-        assert!(matches!(&result, Err(ReloadError::Host { application, .. }) if application == "Wiki"), "{result:?}");
+        assert!(matches!(&result, Err(ReloadError { application, .. }) if application == "Wiki"), "{result:?}");
     }
     assert_eq!(audited(&app, "application").await, ["application.registered wiki"]);
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
@@ -77,7 +77,7 @@ async fn change_to_a_file_is_audited_once_by_all_instances_together() {
         first.and(second).expect("a reload");
         // The next start finds nothing new.
         let registry = &app.portal.applications;
-        registry.audit_declarations(&registry.last_known()).await.expect("a store");
+        registry.audit_declarations().await;
         app.advance(SECOND);
     }
     let expected = ["registered", "changed", "removed"].map(|action| format!("application.{action} notes.example.org"));
@@ -93,4 +93,20 @@ async fn host_that_is_already_closed_does_not_prevent_a_reload() {
     let with_notes = file(&[("wiki.example.org", "everyone"), ("notes.example.org", "everyone")]);
     app.portal.applications.reload(with_notes).await.expect("a reload");
     assert_eq!(open(&carol, "https://notes.example.org/").await, ADMITTED);
+}
+
+#[tokio::test]
+async fn reload_during_an_outage_applies_at_once_and_is_audited_afterwards() {
+    let app = with_file(TestApp::open().await, &[("notes.example.org", "everyone")]);
+    let registry = &app.portal.applications;
+    let carol = member(&app, CAROL, &[]).await;
+    registry.audit_declarations().await;
+    app.advance(SECOND);
+    app.store.set_down(true);
+    registry.reload(file(&[])).await.expect("a reload");
+    app.store.set_down(false);
+    assert!(open(&carol, "https://notes.example.org/").await.is_err());
+    registry.retry_audit().await;
+    let expected = ["application.registered notes.example.org", "application.removed notes.example.org"];
+    assert_eq!(audited(&app, "application").await, expected);
 }
