@@ -162,3 +162,13 @@ async fn of_two_applications_that_claim_a_host_at_once_only_one_gets_it() {
     let (first, second) = tokio::join!(add(&app, json!({})), add(&other, json!({ "name": "Other" })));
     assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
 }
+
+#[tokio::test]
+async fn restricted_path_cannot_follow_a_wider_one_that_is_public_for_some_methods() {
+    let app = portal().await;
+    let public = |path: &str, method: &str| json!({ "path": path, "public": true, "methods": [method] });
+    let refusal = add(&app, json!({ "paths": [public("/", "GET"), { "path": "/admin" }] })).await.refusal();
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned())));
+    let paths = json!([public("/", "OPTIONS"), { "path": "/admin" }, public("/api", "GET"), { "path": "/api" }]);
+    add(&app, json!({ "paths": paths })).await.done();
+}
