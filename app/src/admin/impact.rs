@@ -1,5 +1,7 @@
 //! Works out whom a change to an application affects, with the rules that decide requests.
 
+use std::collections::BTreeSet;
+
 use postern_core::engine::InternalError;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
@@ -22,6 +24,13 @@ pub struct Impact {
     pub need_factor: AffectedPeople,
     /// The people who are admitted, and were not.
     pub gain_access: AffectedPeople,
+    /// The people whom only their domain admits from now on. They need an email code, unless they have entered one within
+    /// 90 days, and their app passwords and tokens stop working until then.
+    pub may_need_email_code: AffectedPeople,
+    /// Whether a level or a freshness gets stricter. App passwords and tokens that do not meet it stop working.
+    pub needs_stronger_proof: bool,
+    /// The URLs that no longer need a sign-in.
+    pub public_urls: Vec<String>,
 }
 
 /// A list of people.
@@ -48,9 +57,10 @@ pub struct AffectedPerson {
     pub urls: Vec<String>,
 }
 
-/// What the requests to one place must meet before and after a change. An empty list is public.
+/// What the requests to some places must meet before and after a change. An empty list is public.
 struct Difference {
-    url: Option<String>,
+    /// Empty unless the application is behind a proxy.
+    urls: Vec<String>,
     before: Vec<Requirement>,
     after: Vec<Requirement>,
 }
@@ -62,10 +72,15 @@ impl AdminService {
         after: &Application,
         groups: &Groups,
     ) -> Result<Impact, InternalError> {
-        let mut after = after.clone();
-        after.requirement.level = after.upcoming_level.map_or(after.requirement.level, |upcoming| upcoming.level);
-        let differences = differences(before, &after);
-        let mut impact = Impact::default();
+        // A start date that stays as it is has been announced before.
+        let keeps_start = before.upcoming_level == after.upcoming_level;
+        let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
+        let differences = differences(&before, &with_upcoming_level(after));
+        let mut impact = Impact {
+            needs_stronger_proof: differences.iter().any(Difference::needs_stronger_proof),
+            public_urls: urls(differences.iter().filter(|difference| difference.after.is_empty())),
+            ..Impact::default()
+        };
         if differences.is_empty() {
             return Ok(impact);
         }
@@ -78,7 +93,9 @@ impl AdminService {
             }
         };
         self.people.for_each(add).await?;
-        for people in [&mut impact.lose_access, &mut impact.need_factor, &mut impact.gain_access] {
+        for people in
+            [&mut impact.lose_access, &mut impact.need_factor, &mut impact.gain_access, &mut impact.may_need_email_code]
+        {
             people.total = people.items.len();
             people.items.sort();
             people.items.truncate(MAX_LISTED);
@@ -92,6 +109,10 @@ impl Impact {
         let mut lost = Vec::new();
         let mut out_of_reach = Vec::new();
         let mut gained = Vec::new();
+        let mut by_domain = Vec::new();
+        let with_old_code = principal.with_old_email_code();
+        let needs_code =
+            |requirements| with_old_code.explain_all(requirements, now) == AccessVerdict::MailboxNotVerified;
         for difference in differences {
             let before = principal.explain_all(&difference.before, now);
             let after = principal.explain_all(&difference.after, now);
@@ -101,6 +122,9 @@ impl Impact {
             if !before.is_entitled() && after.is_entitled() {
                 gained.push(difference);
             }
+            if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
+                by_domain.push(difference);
+            }
             if matches!(after, AccessVerdict::LevelTooLow { .. })
                 && after != before
                 && row.standing != Standing::Invited
@@ -108,18 +132,44 @@ impl Impact {
                 out_of_reach.push(difference);
             }
         }
-        let lists =
-            [(&mut self.lose_access, lost), (&mut self.need_factor, out_of_reach), (&mut self.gain_access, gained)];
+        let lists = [
+            (&mut self.lose_access, lost),
+            (&mut self.need_factor, out_of_reach),
+            (&mut self.gain_access, gained),
+            (&mut self.may_need_email_code, by_domain),
+        ];
         for (people, places) in lists.into_iter().filter(|(_, places)| !places.is_empty()) {
             people.items.push(AffectedPerson {
                 address: principal.address.normalized(),
                 user_name: row.user_name.clone(),
                 id: id.to_string(),
                 level: principal.reachable_level,
-                urls: places.into_iter().filter_map(|place| place.url.clone()).collect(),
+                urls: urls(places),
             });
         }
     }
+}
+
+impl Difference {
+    fn needs_stronger_proof(&self) -> bool {
+        let level = |requirements: &[Requirement]| requirements.iter().map(|it| it.level).max();
+        let max_age = |requirements: &[Requirement]| requirements.iter().filter_map(|it| it.max_age).min();
+        let is_fresher = max_age(&self.after).is_some_and(|new| max_age(&self.before).is_none_or(|old| new < old));
+        level(&self.after) > level(&self.before) || is_fresher
+    }
+}
+
+fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String> {
+    let urls: BTreeSet<&String> = differences.into_iter().flat_map(|difference| &difference.urls).collect();
+    urls.into_iter().cloned().collect()
+}
+
+fn with_upcoming_level(application: &Application) -> Application {
+    let mut application = application.clone();
+    if let Some(upcoming) = application.upcoming_level {
+        application.requirement.level = upcoming.level;
+    }
+    application
 }
 
 /// Returns the distinct ways in which requests are decided differently.
@@ -127,10 +177,14 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
     let (Some(old), Some(new)) = (before.proxy(), after.proxy()) else {
         let before = vec![before.requirement.clone()];
         let after = vec![after.requirement.clone()];
-        return Vec::from_iter((before != after).then_some(Difference { url: None, before, after }));
+        return Vec::from_iter((before != after).then_some(Difference { urls: Vec::new(), before, after }));
     };
+    // The hosts of an application have the same rules, so one stands for those that are kept, removed or added.
+    let kept = old.hosts.iter().find(|host| new.hosts.contains(host));
+    let removed = old.hosts.iter().find(|host| !new.hosts.contains(host));
+    let added = new.hosts.iter().find(|host| !old.hosts.contains(host));
     let both = ProxyConnection {
-        hosts: [old.hosts.as_slice(), &new.hosts].concat(),
+        hosts: [kept, removed, added].into_iter().flatten().cloned().collect(),
         paths: [old.paths.as_slice(), &new.paths].concat(),
     };
     // One method stands for all those that no rule names.
@@ -147,8 +201,11 @@ fn differences(before: &Application, after: &Application) -> Vec<Difference> {
         for method in &methods {
             let before = requirements(&old_rules, &url, method);
             let after = requirements(&new_rules, &url, method);
-            if before != after && !differences.iter().any(|known| known.before == before && known.after == after) {
-                differences.push(Difference { url: Some(url.to_string()), before, after });
+            let url = url.to_string();
+            match differences.iter_mut().find(|known| known.before == before && known.after == after) {
+                Some(known) if !known.urls.contains(&url) => known.urls.push(url),
+                None if before != after => differences.push(Difference { urls: vec![url], before, after }),
+                _ => {}
             }
         }
     }

@@ -73,6 +73,11 @@ impl Principal {
         })
     }
 
+    /// Returns the account as if its last email code were long ago.
+    pub(crate) fn with_old_email_code(&self) -> Self {
+        Self { mailbox_verified_at: Some(Timestamp::from_secs(0)), ..self.clone() }
+    }
+
     /// Checks the account, which was authenticated with this level and these proofs.
     ///
     /// # Errors

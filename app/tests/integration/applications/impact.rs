@@ -92,7 +92,7 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     let change = admin.preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
     assert_eq!((change.saved, change.application.level), (false, 3));
     let misspelt = admin.preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
-    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup(group("staf")));
+    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") });
     assert_eq!(app.store.records(), before);
     assert_eq!(admin.application("Wiki").await.done().application.level, 1);
 }
@@ -104,4 +104,37 @@ async fn change_that_only_affects_methods_without_a_rule_is_listed() {
         .await
         .done();
     assert_eq!(affected(&preview(&app, json!({ "who": ["group:it"] })).await), ["ada.byron ida", "", ""]);
+}
+
+#[tokio::test]
+async fn dry_run_names_every_path_that_becomes_public() {
+    let app = organisation().await;
+    let paths = json!([{ "path": "/admin", "public": true }, { "path": "/news", "public": true }]);
+    let impact = preview(&app, json!({ "paths": paths })).await;
+    assert_eq!(impact.public_urls, ["https://wiki.example.org/admin", "https://wiki.example.org/news"]);
+}
+
+#[tokio::test]
+async fn dry_run_says_whether_app_passwords_and_tokens_can_stop_working() {
+    let app = organisation().await;
+    for (change, expected) in
+        [(json!({ "fresh": 600 }), true), (json!({ "level": 2 }), true), (json!({ "who": ["group:it"] }), false)]
+    {
+        assert_eq!(preview(&app, change.clone()).await.needs_stronger_proof, expected, "{change}");
+    }
+}
+
+#[tokio::test]
+async fn dry_run_lists_those_whom_only_their_domain_will_admit() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "who": ["group:it"] })).await.done();
+    let people = preview(&app, json!({ "who": ["@example.org", BOB] })).await.may_need_email_code;
+    assert_eq!(people.items.iter().map(|person| &*person.address).collect::<Vec<_>>(), [CAROL]);
+}
+
+#[tokio::test]
+async fn upcoming_level_is_not_reported_again_by_another_change() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "level": 3, "level_from": "2002-01-01" })).await.done();
+    assert_eq!(preview(&app, json!({ "description": "Pages" })).await, Impact::default());
 }

@@ -69,8 +69,28 @@ pub fn change(ApplicationChange { application, impact, saved }: &ApplicationChan
         people("Have to add a factor", &impact.need_factor),
         people("Gain access", &impact.gain_access),
     ];
+    let mut notes = Vec::new();
+    if impact.may_need_email_code.total > 0 {
+        notes.push(people(
+            "Need an email code, unless they have entered one within 90 days",
+            &impact.may_need_email_code,
+        ));
+    }
+    if !impact.public_urls.is_empty() {
+        notes.push(format!("Anybody can open, without signing in: {}\n", sanitize(&list(&impact.public_urls))));
+    }
+    if impact.needs_stronger_proof {
+        notes
+            .push("App passwords and tokens stop working if they do not meet the new level or freshness.\n".to_owned());
+    }
     let outcome = if *saved { "Saved." } else { "This was a dry run: nothing was changed." };
-    format!("{}{}{}{outcome}\n", settings(application), lists.concat(), warnings(&application.warnings))
+    format!(
+        "{}{}{}{}{outcome}\n",
+        settings(application),
+        lists.concat(),
+        notes.concat(),
+        warnings(&application.warnings)
+    )
 }
 
 fn people(heading: &str, AffectedPeople { total, items }: &AffectedPeople) -> String {
