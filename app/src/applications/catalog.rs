@@ -190,19 +190,22 @@ impl Catalog {
         Ok(Some((requirements, domain.ok_or(Unmatched::NoRule)?)))
     }
 
+    /// Returns why the configuration lets no stored application have a host, given in lower case.
+    pub fn configuration_problem(&self, host: &str) -> Option<HostProblem> {
+        if host == self.portal_host {
+            Some(HostProblem::OfPortal)
+        } else if self.gate().cookie_domain(host).is_none() {
+            Some(HostProblem::OutsideCookieDomains)
+        } else {
+            self.gate().rules.covers(host).then_some(HostProblem::InRulesFile)
+        }
+    }
+
     /// Returns the hosts that a stored application cannot have, with the reason for each.
     pub(crate) fn host_problems(&self, application: &Application) -> Vec<(String, HostProblem)> {
         let problem = |host: &str| {
-            if host == self.portal_host {
-                Some(HostProblem::OfPortal)
-            } else if self.gate().cookie_domain(host).is_none() {
-                Some(HostProblem::OutsideCookieDomains)
-            } else if self.gate().rules.covers(host) {
-                Some(HostProblem::InRulesFile)
-            } else {
-                let owner = self.stored_hosts.get(host).filter(|stored| stored.application.id != application.id)?;
-                Some(HostProblem::Taken(owner.application.name.clone()))
-            }
+            let owner = self.stored_hosts.get(host).filter(|stored| stored.application.id != application.id);
+            self.configuration_problem(host).or_else(|| Some(HostProblem::Taken(owner?.application.name.clone())))
         };
         let proxy = application.proxy().filter(|_| application.source == Source::Store);
         let hosts = proxy.into_iter().flat_map(|proxy| &proxy.hosts).map(HostPattern::name);

@@ -6,7 +6,8 @@ use anyhow::{Result, ensure};
 use clap::Args;
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
-use postern_app::applications::{Catalog, Warning};
+use postern_app::admin::ApplicationView;
+use postern_app::applications::{Catalog, Source, Warning};
 use postern_app::maintenance::seal_canary;
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::Clock as _;
@@ -149,10 +150,13 @@ fn check_public_access(config: &Config) -> Finding {
 
 /// Returns a finding for each warning, with the applications that it concerns.
 async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
-    let applications = match operator::applications(config).await {
-        Ok(applications) => applications.into_iter().map(|it| (it.name, it.warnings)).collect(),
+    let declared = Catalog::of_declarations(config.declarations(), &config.settings, SystemClock.now());
+    let applications: Vec<_> = match operator::applications(config).await {
+        Ok(applications) => applications.into_iter().map(|it| (it.name.clone(), warnings(it, &declared))).collect(),
         // A store that is empty or unavailable has nothing to add, and the store check reports it.
-        Err(_) => declared_warnings(config),
+        Err(_) => {
+            declared.applications().map(|it| (it.name.clone(), declared.warnings(it, &config.settings))).collect()
+        }
     };
     let mut concerned = Vec::<(Warning, Vec<String>)>::new();
     for (name, warnings) in applications {
@@ -171,9 +175,15 @@ async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
     concerned.into_iter().map(finding).collect()
 }
 
-fn declared_warnings(config: &Config) -> Vec<(String, Vec<Warning>)> {
-    let catalog = Catalog::of_declarations(config.declarations(), &config.settings, SystemClock.now());
-    catalog.applications().map(|it| (it.name.clone(), catalog.warnings(it, &config.settings))).collect()
+/// Adds the hosts that the next start would close. The portal knows nothing of files that it has refused to reload.
+fn warnings(application: ApplicationView, declared: &Catalog) -> Vec<Warning> {
+    let mut warnings = application.warnings;
+    let hosts = application.settings.hosts.filter(|_| application.source == Source::Store);
+    for host in hosts.unwrap_or_default() {
+        let warning = declared.configuration_problem(&host).map(|problem| Warning::Host { host, problem });
+        warnings.extend(warning.filter(|warning| !warnings.contains(warning)));
+    }
+    warnings
 }
 
 /// Warns before audit events are dropped. Returns `None` if the store cannot be read, which the store check reports.

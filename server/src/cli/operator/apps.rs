@@ -49,7 +49,7 @@ pub enum AppsCommand {
         #[command(flatten)]
         settings: Box<AppSettings>,
     },
-    /// Removes an application. Its tokens end, and its hosts admit nobody
+    /// Removes an application, which ends its OpenID Connect tokens
     #[command(after_help = examples(&["apps remove Wiki"]))]
     Remove(App),
     /// Prints a new client secret. The previous one works until it is removed
@@ -174,6 +174,8 @@ fn parse_path_rule(text: &str) -> Result<PathRuleFields, String> {
             None if word == "public" => rule.public = true,
             Some(("who", value)) => rule.who.get_or_insert_default().extend(list(value)),
             Some(("methods", value)) if !value.is_empty() => rule.methods.extend(list(value)),
+            Some(("level", _)) if rule.level.is_some() => return Err("level= is given twice".to_owned()),
+            Some(("fresh", _)) if rule.fresh.is_some() => return Err("fresh= is given twice".to_owned()),
             Some(("level", value)) => rule.level = Some(value.parse().map_err(|_| "expected level=1, 2 or 3")?),
             Some(("fresh", value)) => rule.fresh = Some(parse_seconds(value)?),
             _ => return Err(format!("expected public, who=, level=, fresh= or methods= instead of {word:?}")),

@@ -60,6 +60,7 @@ async fn mistake_in_a_new_application_is_refused_with_the_reason() {
     expect(&postern, "apps add Wiki --host wiki.example.net", 1, &["gate.cookie_domains"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --group staf", 1, &["There is no group staf"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --path '/admin levle=3'", 2, &["levle=3"]);
+    expect(&postern, "apps add Wiki --host wiki.example.org --path '/admin level=3 level=1'", 2, &["twice"]);
     expect(&postern, "apps add Wiki --host wiki.example.org --redirect-uri https://wiki.example.org/", 2, &["--host"]);
     expect(&postern, "apps show Wiki", 1, &["no such application"]);
 }
@@ -99,4 +100,12 @@ async fn scopes_lifetime_and_secrets_of_a_client_are_set_and_shown() {
     expect(&postern, "apps remove-previous-secret Forge", 0, &["Done."]);
     let shown = expect(&postern, "apps show Forge", 0, &["default scopes groups", "refresh lifetime 90d"]);
     assert!(!shown.contains("previous secret"), "{shown}");
+}
+
+#[tokio::test]
+async fn doctor_names_a_stored_host_that_the_next_start_would_close() {
+    let postern = portal().await.running();
+    expect(&postern, "apps add Wiki --host wiki.example.org", 0, &[]);
+    let (_, report) = postern.run(&["doctor"], &[("POSTERN_GATE_COOKIE_DOMAINS", "door.example.org")], &[]);
+    assert!(report.lines().any(|line| line.starts_with("PROBLEM") && line.contains("wiki.example.org")), "{report}");
 }
