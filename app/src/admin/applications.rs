@@ -260,7 +260,7 @@ impl AdminService {
         }
     }
 
-    /// Removes an application. Its tokens end, and its hosts admit nobody.
+    /// Removes an application. Its OpenID Connect tokens end, and no rule of its own covers its hosts any more.
     ///
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is not in the store.
@@ -391,7 +391,7 @@ fn find_stored<'c>(catalog: &'c Catalog, text: &str) -> Result<&'c Application, 
 fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Application<GroupId>, AdminRefusal> {
     let id = |name: &GroupName| catalog.groups().find(name).map(|group| group.id);
     match application.groups().into_iter().find(|name| id(name).is_none()) {
-        Some(unknown) => Err(AdminRefusal::UnknownGroup(unknown)),
+        Some(unknown) => Err(AdminRefusal::UnknownGroup { field: "who".into(), name: unknown }),
         None => Ok(application.map_groups(&id)),
     }
 }

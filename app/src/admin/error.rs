@@ -67,7 +67,12 @@ pub enum AdminRefusal {
     /// The group to change does not exist.
     NoGroup(GroupName),
     /// A setting names a group that does not exist.
-    UnknownGroup(GroupName),
+    UnknownGroup {
+        field: String,
+        name: GroupName,
+    },
+    /// The application has changed since the form was shown.
+    ApplicationChangedMeanwhile,
     GroupNameTaken(GroupName),
     /// These applications, and perhaps more, admit the group.
     GroupInUse(Vec<String>),
@@ -126,7 +131,10 @@ impl AdminRefusal {
             Self::PreviousSecretExists => t!("admin-refusal-previous-secret"),
             Self::NoPreviousSecret => t!("admin-refusal-no-previous-secret"),
             Self::NoGroup(name) => t!("admin-refusal-no-group", name = name.as_str()),
-            Self::UnknownGroup(name) => invalid_because("who", &t!("admin-refusal-no-group", name = name.as_str())),
+            Self::ApplicationChangedMeanwhile => t!("admin-refusal-application-changed"),
+            Self::UnknownGroup { field, name } => {
+                invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str()))
+            }
             Self::GroupNameTaken(name) => t!("admin-refusal-group-name", name = name.as_str()),
             Self::GroupInUse(applications) => t!("admin-refusal-group-in-use", applications = applications.join(", ")),
             Self::GroupInFile(name) => t!("admin-refusal-group-in-file", name = name.as_str()),
@@ -214,11 +222,12 @@ impl ToProblem for AdminRefusal {
             | Self::UnknownFingerprint
             | Self::InvalidApplication(_)
             | Self::InvalidHost { .. }
-            | Self::UnknownGroup(_)
+            | Self::UnknownGroup { .. }
             | Self::InvalidFile { .. }
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,
             Self::Ambiguous
             | Self::ApplicationReadOnly
+            | Self::ApplicationChangedMeanwhile
             | Self::UserNameTaken
             | Self::ApplicationNameTaken
             | Self::TooManyApplications

@@ -54,7 +54,9 @@ impl AccountQuery {
         let status =
             non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| AdminRefusal::invalid("status")));
         let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group")).transpose()?;
-        let group = group.map(|name| groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup(name)));
+        let group = group.map(|name| {
+            groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: "group".into(), name })
+        });
         Ok(AccountFilter {
             search: self.search.clone(),
             group: group.transpose()?,

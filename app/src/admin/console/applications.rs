@@ -3,7 +3,9 @@
 
 use std::time::Duration;
 
+use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::Permission::ManageAccounts;
+use sha2::{Digest as _, Sha256};
 
 use super::components::{
     SCRIPTS, card, disclosure, filter_form, form, link, list, names, optional_time, page, section, select, table,
@@ -24,8 +26,9 @@ const DETAILS: Page = Page::AdminApplication;
 const EVERYONE: &str = "everyone";
 
 /// The fields of the form that registers an application or, with `id`, changes it.
-const FIELDS: [&str; 12] = [
+const FIELDS: [&str; 13] = [
     field!(Save.id),
+    field!(Save.version),
     field!(Save.name),
     field!(Save.redirect_uris),
     field!(Save.post_logout_redirect_uris),
@@ -89,6 +92,7 @@ async fn load_details(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 #[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
 async fn save(
     id: Input,
+    version: Input,
     name: Input,
     redirect_uris: Input,
     post_logout_redirect_uris: Input,
@@ -123,15 +127,24 @@ async fn save(
         let fields = ApplicationFields { public: Some(kind.text() == "public"), ..fields };
         return Ok(show_credentials(admin.register_application(&fields).await?));
     };
+    let saved = admin.application(id).await?.application.settings;
+    // The form sends every setting, so an old one would undo what somebody else has changed.
+    if version.optional().is_some_and(|shown| shown != version_of(&saved)) {
+        return Err(AdminRefusal::ApplicationChangedMeanwhile.into());
+    }
     // The form has no start date, so a level that it leaves alone keeps its own.
-    let saved_level = admin.application(id).await?.application.settings.level;
-    let fields = ApplicationFields { level: level.filter(|_| level != saved_level), ..fields };
+    let fields = ApplicationFields { level: level.filter(|_| level != saved.level), ..fields };
     let impact = admin.change_application(id, &fields).await?.impact;
     let mut lines = vec![t!("admin-application-changed")];
-    if impact.lose_access.total + impact.need_factor.total > 0 {
-        lines.push(t!("admin-application-impact", lose = impact.lose_access.total, need = impact.need_factor.total));
+    let [lose, need, gain] = [impact.lose_access, impact.need_factor, impact.gain_access].map(|people| people.total);
+    if lose + need + gain > 0 {
+        lines.push(t!("admin-application-impact", lose = lose, need = need, gain = gain));
     }
     Ok(done(DETAILS, lines.join("\n")).for_id(id))
+}
+
+fn version_of(settings: &ApplicationFields) -> String {
+    BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(settings).to_string()))
 }
 
 fn words(input: &Input) -> Vec<String> {
@@ -362,17 +375,32 @@ fn code_facts(facts: Vec<(String, String)>) -> AnyView {
     view! { <div class="claims"><Facts>{facts}</Facts></div> }.into_any()
 }
 
+fn identify(application: &ApplicationView, version: String) -> AnyView {
+    view! {
+        <input type="hidden" name=field!(Save.id) value=application.id.clone() />
+        <input type="hidden" name=field!(Save.version) value=version />
+    }
+    .into_any()
+}
+
+fn upcoming_level(application: &ApplicationView) -> Option<AnyView> {
+    let from = application.settings.level_from.as_deref()?;
+    let text = t!("admin-application-upcoming-level", time = from, level = application.level);
+    Some(view! { <p class="quiet small">{text}</p> }.into_any())
+}
+
 /// Renders the form for a new application, or for the `current` one.
 fn settings_form(frame: &Frame, current: Option<&ApplicationView>) -> AnyView {
     let saved = current.map(|application| application.settings.clone()).unwrap_or_default();
     // A refused form is shown as it was entered. The other forms of the page echo only the id.
     let is_echoed = frame.flash.echoed(field!(Save.name)).is_some()
-        && frame.flash.echoed(field!(Save.id)) == Some(current.map_or("", |application| &application.id));
+        && frame.flash.echoed(field!(Save.id)) == Some(current.map_or("", |application| &application.id))
+        && frame.flash.refusal_as() != Some(AdminRefusal::ApplicationChangedMeanwhile);
     let value = |name: &str, saved: String| frame.flash.echoed(name).filter(|_| is_echoed).map_or(saved, str::to_owned);
     let invalid = match frame.flash.refusal_as() {
         Some(AdminRefusal::InvalidApplication(field)) => Some(field),
         Some(AdminRefusal::ApplicationNameTaken) => Some(InvalidField::Name),
-        Some(AdminRefusal::UnknownGroup(_)) => Some(InvalidField::Who),
+        Some(AdminRefusal::UnknownGroup { .. }) => Some(InvalidField::Who),
         _ => None,
     };
     let is_refused = |name: &str| invalid.as_ref().is_some_and(|field| field.name() == name);
@@ -425,7 +453,8 @@ fn settings_form(frame: &Frame, current: Option<&ApplicationView>) -> AnyView {
         ),
     );
     let fields = (
-        current.map(|application| view! { <input type="hidden" name=field!(Save.id) value=application.id.clone() /> }),
+        current
+            .map(|application| identify(application, value(field!(Save.version), version_of(&application.settings)))),
         line(field!(Save.name), t!("admin-name"), saved.name, t!("admin-application-name-hint")),
         lines(
             field!(Save.redirect_uris),
@@ -441,6 +470,7 @@ fn settings_form(frame: &Frame, current: Option<&ApplicationView>) -> AnyView {
             levels,
             &value(level, saved.level.map(|it| it.to_string()).unwrap_or_default()),
         ),
+        current.and_then(upcoming_level),
         select(admits, admits, t!("admin-admits"), audiences, &value(admits, everyone.concat())),
         lines(field!(Save.who), t!("admin-who"), Some(listed), t!("admin-who", "hint")),
         disclosure(t!("admin-more-settings"), is_echoed, view! { <div class="stack">{more}</div> }),

@@ -64,7 +64,10 @@ const ADMIN_FORMS: [(&str, &[&str]); 12] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 17] = [
+const BUTTON_ONLY_FORMS: [&str; 20] = [
+    "/forms/admin/applications/remove-previous-secret",
+    "/forms/oidc/continue",
+    "/forms/oidc/switch-account",
     "/forms/admin/audit/verify",
     "/forms/account/keep-factor",
     "/forms/account/approve-key",

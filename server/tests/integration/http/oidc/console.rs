@@ -214,3 +214,27 @@ async fn sample_application_of_the_demo_shows_sign_in_step_up_and_sign_out() {
     assert_shows(&go_back(&mut browser, &back).await, "Sign in with OpenID Connect");
     assert_eq!(browser.open("/account").await.path, "/sign-in");
 }
+
+#[tokio::test]
+async fn form_that_was_opened_before_another_change_does_not_undo_it() {
+    let (app, mut browser) = console().await;
+    let admin = &app.services().admin;
+    let client = Client::register(&app, settings("Wiki")).await;
+    let old_page = details(&mut browser, &client.id, "").await;
+    let stricter = ApplicationFields { level: Some(3), ..ApplicationFields::default() };
+    admin.change_application("Wiki", &stricter).await.expect("a change");
+    let page = browser.submit(&old_page, CHANGE, &[]).await;
+    assert_shows(&page, "Nothing was saved");
+    assert_shows(&browser.submit(&page, CHANGE, &[]).await, "The settings were saved.");
+    assert_eq!(admin.application("Wiki").await.expect("an application").application.level, 3);
+}
+
+#[tokio::test]
+async fn form_says_when_a_stricter_level_starts() {
+    let (app, mut browser) = console().await;
+    let client = Client::register(&app, settings("Wiki")).await;
+    let later =
+        ApplicationFields { level: Some(3), level_from: Some("2099-03-22".into()), ..ApplicationFields::default() };
+    app.services().admin.change_application("Wiki", &later).await.expect("a change");
+    assert_shows(&details(&mut browser, &client.id, "").await, "Until then, level 1 applies.");
+}
