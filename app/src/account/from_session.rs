@@ -52,7 +52,7 @@ impl Accounts {
         }
         let id = context.session.user;
         let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id, &User::default(), &context.browser);
+        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
         let mut tx = self.backend.begin();
         let address = loop {
             let mut edit = self.users.edit_own(&mut tx, context).await?;

@@ -156,7 +156,7 @@ impl SignIn {
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
         let signed_in_context = self.users.account_context(context, found.id, now);
-        let device = self.users.new_device(found.id, &found.user, &context.browser);
+        let device = self.users.new_device(found.id, &found.user, &context.browser).await?;
         let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, link };
         let mut tx = self.backend.begin();
         let is_new = loop {
@@ -217,7 +217,7 @@ impl SignIn {
     async fn sign_up(&self, context: &SessionContext, address: EmailAddress, now: Timestamp) -> Result<SignedIn> {
         let id: UserId = self.backend.entropy.id();
         let signed_in_context = self.users.account_context(context, id, now);
-        let device = self.users.new_device(id, &User::default(), &context.browser);
+        let device = self.users.new_device(id, &User::default(), &context.browser).await?;
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.users.create(&mut tx, id);
@@ -267,7 +267,7 @@ impl SignIn {
         let now = self.backend.now();
         let (pending, user) = self.users.pending_sign_in(context, now).await?.ok_or(Refusal::NoSignIn)?;
         let signed_in_context = self.users.account_context(context, pending.user, now);
-        let device = self.users.new_device(pending.user, &user, &context.browser);
+        let device = self.users.new_device(pending.user, &user, &context.browser).await?;
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;

@@ -1,7 +1,9 @@
 //! Recognises a browser at sign-in, and signs devices out, which works without a session.
 
 use postern_core::engine::{InternalError, UseCaseError};
-use postern_core::model::{Browser, DeviceHandle, DeviceId, Network, SessionContext, User, UserId};
+use postern_core::model::{
+    Browser, DeviceHandle, DeviceId, EventKind, Network, SessionContext, SessionOrigin, User, UserId,
+};
 
 use super::service::Users;
 use crate::audit::{Action, Actor, AuditEvent};
@@ -16,26 +18,47 @@ pub struct SignInDevice {
 
 impl Users {
     /// Names the browser that signs in to an account. It keeps its handle only if the account knows its current id, so
-    /// that a copy of its cookies becomes another device once either has signed in again.
+    /// that a copy of its cookies becomes another device once either has signed in again. The handle must also still
+    /// have a live session or grants, so that a copy of the accounts cookie ends nothing that follows a sign-out.
     ///
     /// The first four bytes of the id are a keyed hash of the account ID, so the server can replace the account's
     /// previous ID in the cookie without revealing the account.
-    pub(crate) fn new_device(&self, id: UserId, user: &User, browser: &Browser) -> SignInDevice {
+    pub(crate) async fn new_device(
+        &self,
+        id: UserId,
+        user: &User,
+        browser: &Browser,
+    ) -> Result<SignInDevice, InternalError> {
         let mut bytes: [u8; 16] = self.backend.entropy.id();
         bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[id.as_bytes()])[..4]);
         let is_known = user.account.as_ref().is_some_and(|it| browser.devices.iter().any(|id| it.is_known_device(*id)));
         let last = browser.accounts.iter().find(|(account, _)| *account == id).map(|(_, handle)| *handle);
-        let kept = last.filter(|handle| is_known && !user.is_signed_out(*handle));
-        SignInDevice { id: DeviceId::from(bytes), handle: kept.unwrap_or_else(|| self.backend.entropy.id()) }
+        let handle = match last {
+            Some(handle) if is_known && self.is_in_use(id, user, handle).await? => handle,
+            _ => self.backend.entropy.id(),
+        };
+        Ok(SignInDevice { id: DeviceId::from(bytes), handle })
+    }
+
+    /// Returns whether a device has a live session or grants. A corrupt list of grants counts as empty.
+    async fn is_in_use(&self, id: UserId, user: &User, device: DeviceHandle) -> Result<bool, InternalError> {
+        let timeouts = self.backend.settings.session_timeouts;
+        let now = self.backend.now();
+        let is_live = |origin: &SessionOrigin| origin.device == device && timeouts.is_live(origin, now);
+        if user.sessions.iter().any(|session| session.origin.as_ref().is_some_and(is_live)) {
+            return Ok(true);
+        }
+        Ok(InternalError::skip_unreadable(self.has_grants_on(id, user, device).await.map(Some))? == Some(true))
     }
 
     /// Returns whether a device has a session or grants that a sign-out would end.
     pub(crate) async fn is_signed_in_on(&self, id: UserId, device: DeviceHandle) -> Result<bool, InternalError> {
         // The account is read first: without a session in it, the device can get no further grant.
         let user = self.repository.load_or_default(id, self.backend.now()).await?;
-        if user.has_session_on(device) {
-            return Ok(true);
-        }
+        Ok(user.has_session_on(device) || self.has_grants_on(id, &user, device).await?)
+    }
+
+    async fn has_grants_on(&self, id: UserId, user: &User, device: DeviceHandle) -> Result<bool, InternalError> {
         let may_have_grants = user.account.as_ref().is_some_and(|it| it.has_grants) && !user.is_signed_out(device);
         Ok(may_have_grants && self.repository.grant_index(id).await?.has_device(device))
     }
@@ -45,6 +68,9 @@ impl Users {
         &self,
         context: &SessionContext,
     ) -> Result<Vec<(UserId, DeviceHandle)>, InternalError> {
+        if context.browser.accounts.is_empty() {
+            return Ok(Vec::new());
+        }
         let user = self.repository.load_or_default(context.session.user, self.backend.now()).await?;
         let current = user.session_origin(context.session.handle).map(|origin| (context.session.user, origin.device));
         let mut found = Vec::new();
@@ -70,6 +96,7 @@ impl Users {
             user.sign_out_device(device);
             let event = self.recorders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, user);
             effects.audit.push(AuditEvent { application: application.map(str::to_owned), ..event });
+            effects.log_external(EventKind::SignedOut, network.into())?;
             Ok(())
         });
         match ended.await {

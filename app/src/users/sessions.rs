@@ -316,14 +316,14 @@ impl Users {
     }
 
     /// Prepares the session for a passkey sign-in. Also returns the post-sign-in [`SessionContext`].
-    pub(crate) fn prepare_passkey_session(
+    pub(crate) async fn prepare_passkey_session(
         &self,
         context: &SessionContext,
         found: &FoundAccount,
         now: Timestamp,
-    ) -> (SessionContext, NewAccountSession) {
+    ) -> Result<(SessionContext, NewAccountSession), InternalError> {
         let signed_in_context = self.account_context(context, found.id, now);
-        let device = self.new_device(found.id, &found.user, &context.browser);
+        let device = self.new_device(found.id, &found.user, &context.browser).await?;
         let entry = SessionEntry {
             handle: signed_in_context.session.handle,
             proofs: Vec::new(),
@@ -331,7 +331,7 @@ impl Users {
         };
         let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, device);
-        (signed_in_context, NewAccountSession { by_passkey: true, ..new_session })
+        Ok((signed_in_context, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
     /// Returns the pending sign-in and its account, or `None` if it expired, was revoked or the email address changed.
@@ -424,11 +424,12 @@ impl Users {
         let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device.id));
         let devices = std::iter::once(device.id).chain(others.copied()).collect();
         let current = (signed_in_context.session.user, device.handle);
-        let earlier = signed_in_context.browser.accounts.iter().copied().filter(|other| *other != current);
+        let earlier = metrics::best_effort("earlier sign-ins", self.earlier_sign_ins(signed_in_context).await);
+        let earlier = earlier.unwrap_or_else(|| signed_in_context.browser.accounts.clone());
         SignedIn {
             session: signed_in_context.session.clone(),
             devices,
-            accounts: std::iter::once(current).chain(earlier).collect(),
+            accounts: std::iter::once(current).chain(earlier.into_iter().filter(|other| *other != current)).collect(),
             address: None,
             is_new: false,
             offers_passkey: false,

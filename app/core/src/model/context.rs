@@ -146,7 +146,7 @@ pub struct Browser {
     pub name: BrowserName,
     /// The ids from the device cookie, at most one per account.
     pub devices: Vec<DeviceId>,
-    /// The accounts that it has signed in to since its last sign-out, each with its handle there, newest first.
+    /// The accounts in which it may still be signed in, each with its handle there, newest first.
     pub accounts: Vec<(UserId, DeviceHandle)>,
     /// The preferred language for pages, and for emails to recipients without an account.
     pub language: Language,

@@ -284,7 +284,7 @@ impl SecurityKeys {
         if !assertion.verified || !assurance::allows_passkey_sign_in(&key.record)? {
             return Err(bad_assertion(KeyResponseError::UserNotVerified).into());
         }
-        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now);
+        let (account_context, new_session) = self.users.prepare_passkey_session(context, &found, now).await?;
         let request = VerificationRequest::for_sign_in(&account_context, &new_session);
         let loaded = engine::load_uncounted(&self.users.verification(request), now).await?;
         let passed = self.users.verify_attempt(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;

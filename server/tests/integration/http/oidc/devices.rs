@@ -93,6 +93,56 @@ async fn sign_in_after_a_sign_out_revives_no_token() {
     client.renew(&new).await;
 }
 
+/// Returns a browser that has only the accounts cookie of another.
+fn copy_accounts_cookie(app: &TestApp, browser: &Browser) -> Browser {
+    let mut copy = app.browser();
+    copy.cookies = browser.cookies.clone();
+    copy.cookies.retain(|name, _| name == "postern-accounts");
+    assert_eq!(copy.cookies.len(), 1);
+    copy
+}
+
+#[tokio::test]
+async fn copy_of_the_accounts_cookie_signs_out_once_and_shows_in_the_activity() {
+    let (app, client, mut browser) = portal().await;
+    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let mut copy = copy_accounts_cookie(&app, &browser);
+    copy.clone().post_form(forms::SIGN_OUT, &[]).await;
+    client.assert_revoked(&first).await;
+    app.services().upkeep.catch_up().await.expect("a store");
+    app.advance(MINUTE);
+    let account = pass_email_step(&app, &mut browser, ADA).await;
+    assert!(account.text().contains("Signed out"), "{}", account.text());
+
+    let second = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    copy.post_form(forms::SIGN_OUT, &[]).await;
+    client.renew(&second).await;
+    client.code(&mut browser, &[SILENT]).await;
+}
+
+#[tokio::test]
+async fn copy_of_the_accounts_cookie_is_void_after_a_timeout_without_grants() {
+    let (app, client, mut browser) = portal().await;
+    let mut copy = copy_accounts_cookie(&app, &browser);
+    app.advance(IDLE);
+    pass_email_step(&app, &mut browser, ADA).await;
+    copy.post_form(forms::SIGN_OUT, &[]).await;
+    client.code(&mut browser, &[SILENT]).await;
+}
+
+#[tokio::test]
+async fn repeated_sign_ins_to_one_account_leave_another_in_the_accounts_cookie() {
+    let (app, client, mut browser) = portal().await;
+    let ada = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    for _ in 0..9 {
+        app.advance(IDLE);
+        pass_email_step(&app, &mut browser, GRACE).await;
+    }
+    let ada = client.renew(&ada).await;
+    browser.post_form(forms::SIGN_OUT, &[]).await;
+    client.assert_revoked(&ada).await;
+}
+
 #[tokio::test]
 async fn logging_out_of_a_wiki_leaves_a_command_line_program_signed_in() {
     let (app, wiki, mut browser) = portal().await;
