@@ -12,7 +12,7 @@ use super::path::LOGOUT;
 use super::provider::{IdTokenHint, Provider};
 use super::request::{Parameters, with_query};
 use crate::applications::OpenIdApplication;
-use crate::sign_in::SignOutPage;
+use crate::sign_in::{SignOutPage, after_sign_out};
 use crate::ui::prelude::*;
 use crate::users::SessionState;
 
@@ -20,10 +20,10 @@ const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redire
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page_with(SessionPolicy::Start, LOGOUT, load_page)
+        .page_with(SessionPolicy::StartOrTransient, LOGOUT, load_page)
         .route(LOGOUT, redirect_post(LOGOUT))
         .form::<Confirm>(Page::SignIn, &[])
-        .without_expiry()
+        .for_sign_out()
 }
 
 /// A logout request that an application has verifiably sent, or that leads only to one of its own pages.
@@ -79,14 +79,14 @@ async fn sign_out(
     let application = logout.as_ref().map(|logout| logout.application.audit_name());
     request.session.end_earlier_sign_ins(&request.context, application.as_deref()).await?;
     if was_signed_in {
-        request.start_over().await?;
+        request.sign_out().await?;
     }
     if let Some(LogoutRequest { application, hint: Some(hint), .. }) = &logout {
         provider.end_hinted_sign_in(application, hint, request.context.network).await?;
     }
     let reply = match logout {
         Some(LogoutRequest { application, location: Some(location), .. }) => leave(&application.name, location),
-        _ => Reply::done(Outcome::SignedOut, Page::SignIn),
+        _ => after_sign_out(request),
     };
     Ok(if was_signed_in || had_accounts { reply.signed_out() } else { reply })
 }

@@ -83,6 +83,8 @@ pub(crate) enum StartSession {
     /// Only if it has no session cookie, so that a client learns that its session has ended.
     WithoutCookie,
     Always,
+    /// Always, and a transient one if the network is over its limit.
+    OrTransient,
 }
 
 /// A valid session. As an extractor, it rejects requests that have none with 401.
@@ -110,10 +112,13 @@ impl ActiveSession {
         let may_start = || match start {
             StartSession::Never => false,
             StartSession::WithoutCookie => !current.has_cookie(&request.headers),
-            StartSession::Always => true,
+            StartSession::Always | StartSession::OrTransient => true,
         };
         let (context, state) = match current.resume().await.map_err(NoSession::Failed)? {
             SessionStatus::Active(context, state) => (context, state),
+            _ if start == StartSession::OrTransient => {
+                (current.begin_or_transient().await.map_err(NoSession::Failed)?, None)
+            }
             _ if may_start() => (current.begin().await.map_err(NoSession::Failed)?, None),
             SessionStatus::SignedOut => return Err(NoSession::SignedOut),
             SessionStatus::Missing => return Err(NoSession::Missing),

@@ -7,7 +7,7 @@ use cookie::Cookie;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
-use postern_core::model::{Browser, IdRotation, Network, Session, SessionContext, SessionKind};
+use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
 use postern_core::port::{Expect, StoreError, Write};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use serde_json::Value;
@@ -246,6 +246,19 @@ impl CurrentSession {
         Ok(self.build_context(session))
     }
 
+    /// Like [`begin`](Self::begin), but never refused. If the network is over its limit, the browser is left without a
+    /// session, and the returned one lasts only for this request.
+    pub(crate) async fn begin_or_transient(&self) -> Result<SessionContext> {
+        match self.begin().await {
+            Err(UseCaseError::Refused(Refusal::TooManySessions { .. })) => {
+                self.discard().await?;
+                let Sessions { users, backend, .. } = &*self.0.sessions;
+                Ok(self.build_context(users.visitor_session(backend.now())))
+            }
+            result => result,
+        }
+    }
+
     /// Resumes the session if it is valid, and begins a new one otherwise.
     ///
     /// # Errors
@@ -299,8 +312,13 @@ impl CurrentSession {
     ///
     /// Fails if the session was already revoked, or the store is unavailable.
     pub async fn end(&self, context: &SessionContext) -> Result<()> {
+        self.0.sessions.users.end_session(context).await?;
+        Ok(self.discard().await?)
+    }
+
+    /// Deletes the session's own record and removes its cookie.
+    async fn discard(&self) -> Result<(), InternalError> {
         let Inner { sessions, stored, .. } = &*self.0;
-        sessions.users.end_session(context).await?;
         self.state().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()

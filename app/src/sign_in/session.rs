@@ -7,11 +7,11 @@ use crate::ui::{ErrorPage, ReturnAddress, current_session};
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(Page::SignOut, load_sign_out_page)
+        .page_with(SessionPolicy::StartOrTransient, Page::SignOut, load_sign_out_page)
         .sign_in_steps()
         .public_page(Page::SessionEnded, || async { Ok(ErrorPage::Ended.reply(StatusCode::OK, &site(), "/")) })
         .form::<SignOut>(Page::SignIn, &[])
-        .without_expiry()
+        .for_sign_out()
         .form_with::<BeginSession>(SessionPolicy::Optional)
         .form::<EndSession>(Page::SessionEnded, &[])
 }
@@ -76,6 +76,15 @@ async fn end_session() -> UiResult {
 async fn sign_out() -> UiResult {
     let request = request()?;
     request.session.end_earlier_sign_ins(&request.context, None).await?;
-    request.start_over().await?;
-    Ok(Reply::done(Outcome::SignedOut, Page::SignIn).signed_out())
+    request.sign_out().await?;
+    Ok(after_sign_out(&request).signed_out())
+}
+
+/// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
+pub fn after_sign_out(request: &RequestContext) -> Reply {
+    if request.session.context().is_some() {
+        Reply::done(Outcome::SignedOut, Page::SignIn)
+    } else {
+        Reply::redirect(Page::SignOut)
+    }
 }

@@ -35,6 +35,8 @@ pub fn query(name: &str) -> Option<String> {
 pub enum SessionPolicy {
     /// Starts a session if the browser has none, or if its session has ended.
     Start,
+    /// Like `Start`, but a network over its limit gets a session for this request only. Nothing may be stored for it.
+    StartOrTransient,
     /// Starts a session only for a browser without a session cookie. One whose session has ended gets 401.
     StartWithoutCookie,
     /// Requests without a live session get 401.
@@ -47,7 +49,7 @@ pub enum SessionPolicy {
 
 impl SessionPolicy {
     pub(super) const fn starts_session(self) -> bool {
-        matches!(self, Self::Start | Self::StartWithoutCookie)
+        matches!(self, Self::Start | Self::StartOrTransient | Self::StartWithoutCookie)
     }
 }
 
@@ -114,6 +116,13 @@ impl RequestContext {
     pub(crate) async fn start_over(&self) -> Result<Self> {
         self.app.users.end_session(&self.context).await?;
         self.replace_with_visitor_session().await
+    }
+
+    /// Like [`Self::start_over`], but the limit on new sessions does not refuse it.
+    pub(crate) async fn sign_out(&self) -> Result<()> {
+        self.app.users.end_session(&self.context).await?;
+        provide_context(Self { context: self.session.begin_or_transient().await?, loaded: None, ..self.clone() });
+        Ok(())
     }
 
     /// Switches to a new anonymous session and returns its context.

@@ -289,6 +289,16 @@ impl Routes {
         self
     }
 
+    /// Like [`without_expiry`](Self::without_expiry), and the forms also work if the network may start no more
+    /// sessions, because a revocation is never refused.
+    pub fn for_sign_out(self) -> Self {
+        let mut routes = self.without_expiry();
+        for form in &mut routes.forms {
+            form.policy = SessionPolicy::StartOrTransient;
+        }
+        routes
+    }
+
     /// Runs `hook` before the loader of each page that was added so far, to provide context that has to be loaded.
     pub fn before_pages<F: Future<Output = UiResult<()>> + Send + 'static>(mut self, hook: fn() -> F) -> Self {
         for page in &mut self.pages {
@@ -342,6 +352,7 @@ impl<H> Endpoint<H> {
             SessionPolicy::Required => StartSession::Never,
             SessionPolicy::StartWithoutCookie => StartSession::WithoutCookie,
             SessionPolicy::Start => StartSession::Always,
+            SessionPolicy::StartOrTransient => StartSession::OrTransient,
         };
         let target = path::target(&request.uri);
         let session = ActiveSession::extract(request, start).await.map_err(|reason| match reason {

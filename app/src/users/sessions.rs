@@ -155,12 +155,17 @@ impl Users {
         {
             return Err(Refusal::TooManySessions { until }.into());
         }
+        Ok(self.visitor_session(now))
+    }
+
+    /// Returns an anonymous session that no rate limit has counted.
+    pub(crate) fn visitor_session(&self, now: Timestamp) -> Session {
         let entropy = &*self.backend.entropy;
         let handle = entropy.id();
         let user = entropy.id();
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
-        Ok(Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 })
+        Session { handle, user, kind, started_at: now, expires_at: ends_at, pending: None, generation: 0 }
     }
 
     /// Returns `context` with a session that outlasts an email code and a second factor. The caller must save it.

@@ -4,7 +4,8 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
 use super::client::{
-    ALL_SCOPES, Client, DAY, HOUR, LOGOUT, LogoutReceiver, MINUTE, SILENT, Tokens, navigate, portal, settings, url,
+    ALL_SCOPES, Client, DAY, HOUR, LOGOUT, LogoutReceiver, MINUTE, SIGNED_OUT, SILENT, Tokens, navigate, portal,
+    settings, url,
 };
 use crate::http::accounts::{ADA, GRACE, forms, pass_email_step, session_count, signed_in};
 
@@ -51,6 +52,42 @@ async fn sign_out_after_the_session_has_timed_out_ends_refresh_tokens_and_sends_
         browser.open("/sign-out").await.page(200, "You are signed out");
         elsewhere = client.renew(&elsewhere).await;
         pass_email_step(&app, &mut browser, ADA).await;
+    }
+}
+
+/// Uses up the network's limit on new sessions.
+async fn exhaust_new_sessions(app: &TestApp) {
+    for _ in 0..120 {
+        app.browser().get("/sign-in").await;
+    }
+    assert_eq!(app.browser().get("/sign-in").await.status, 429);
+}
+
+#[tokio::test]
+async fn sign_out_works_when_the_network_may_start_no_more_sessions() {
+    for idle in [0, IDLE] {
+        let (app, client, mut browser) = portal().await;
+        let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+        app.advance(idle);
+        exhaust_new_sessions(&app).await;
+        let tokens = client.renew(&tokens).await;
+        let page = browser.open("/sign-out").await;
+        browser.submit(&page, forms::SIGN_OUT, &[]).await.page(200, "You are signed out");
+        client.assert_revoked(&tokens).await;
+        assert_eq!(browser.get("/sign-in").await.status, 429, "a sign-out is no way around the limit");
+    }
+}
+
+#[tokio::test]
+async fn logout_with_a_hint_works_when_the_network_may_start_no_more_sessions() {
+    for idle in [0, IDLE] {
+        let (app, client, mut browser) = portal().await;
+        let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+        app.advance(idle);
+        exhaust_new_sessions(&app).await;
+        let request = [("id_token_hint", &*tokens.id_token), ("post_logout_redirect_uri", SIGNED_OUT)];
+        assert_eq!(navigate(&mut browser, &url(LOGOUT, &request)).await.location().as_deref(), Some(SIGNED_OUT));
+        client.assert_revoked(&tokens).await;
     }
 }
 
