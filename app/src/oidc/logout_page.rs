@@ -39,6 +39,13 @@ async fn load_page() -> UiResult {
     let (request, provider) = context::<Provider>()?;
     let parameters = query_parameters();
     let logout = provider.read_logout(&parameters, request.context.network).await?;
+    // A program is a device of its own, and only borrows the browser for this request.
+    if let Some(LogoutRequest { application, hint: Some(hint), location }) = &logout
+        && provider.hinted_grants(hint).await?.iter().any(|grant| grant.is_program)
+    {
+        provider.end_hinted_sign_in(application, hint, request.context.network).await?;
+        return Ok(location.as_deref().map_or_else(|| Reply::redirect(Page::SignOut), Reply::redirect_to));
+    }
     let state = request.state().await?;
     let is_signed_in = request.context.is_signed_in();
     let has_timed_out = !is_signed_in && request.has_earlier_sign_ins().await?;

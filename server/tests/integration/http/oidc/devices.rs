@@ -196,13 +196,17 @@ async fn logging_out_of_a_wiki_leaves_a_command_line_program_signed_in() {
 
 #[tokio::test]
 async fn logout_with_the_id_token_of_a_program_ends_only_that_program() {
-    let (app, _, mut browser) = portal().await;
+    let (app, wiki, mut browser) = portal().await;
     let terminal = Client::register_program(&app, settings("Terminal")).await;
     let ended = terminal.sign_in_public(&mut browser).await;
     let kept = terminal.sign_in_public(&mut browser).await;
-    navigate(&mut browser, &url(LOGOUT, &[("id_token_hint", &ended.id_token)])).await;
+    let tab = wiki.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let request = [("id_token_hint", &*ended.id_token), ("post_logout_redirect_uri", SIGNED_OUT)];
+    assert_eq!(navigate(&mut browser, &url(LOGOUT, &request)).await.location().as_deref(), Some(SIGNED_OUT));
     terminal.assert_revoked(&ended).await;
     terminal.renew(&kept).await;
+    wiki.renew(&tab).await;
+    wiki.code(&mut browser, &[SILENT]).await;
 }
 
 #[tokio::test]
