@@ -25,8 +25,10 @@ use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
 use crate::ui::PendingId;
 use crate::users::SessionState;
 
-/// How many authorization codes an account gets. Any site can make a browser ask for one, and each is a write.
-const CODES_PER_ACCOUNT: Window = Window { limit: 100, span: Duration::from_mins(5) };
+/// How many authorization codes a browser gets. Any site can make it ask for one, and each is a write.
+const CODES_PER_DEVICE: Window = Window { limit: 100, span: Duration::from_mins(5) };
+/// Higher than [`CODES_PER_DEVICE`], so that one browser cannot block the others.
+const CODES_PER_ACCOUNT: Window = Window { limit: 200, span: Duration::from_mins(5) };
 
 /// The answer to an authorization request whose session meets all requirements.
 #[derive(Debug)]
@@ -124,10 +126,15 @@ impl Provider {
         if request.confirmation == Confirmation::Needed {
             return Ok(Authorization::NeedsConfirmation);
         }
-        let window = tables::authorizations(session.user);
-        let count = self.backend.store.count(&window, &CODES_PER_ACCOUNT, state.now).await;
-        if let Count::Over(until) = count.map_err(InternalError::from)? {
-            return Ok(Authorization::RateLimited { until });
+        // The device comes first, so that what it is refused does not count for the account.
+        for (key, window) in [
+            (tables::device_authorizations(session.user, origin.device), CODES_PER_DEVICE),
+            (tables::authorizations(session.user), CODES_PER_ACCOUNT),
+        ] {
+            let count = self.backend.store.count(&key, &window, state.now).await;
+            if let Count::Over(until) = count.map_err(InternalError::from)? {
+                return Ok(Authorization::RateLimited { until });
+            }
         }
         if !account.has_grants || !origin.opened.contains(&application.audit_name()) {
             self.record_first_access(context, application).await.map_err(signed_out)?;

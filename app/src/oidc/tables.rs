@@ -2,7 +2,7 @@
 //! and its back-channel logouts.
 
 use postern_core::engine::RecordKey;
-use postern_core::model::{GrantId, Secret, Timestamp, UserId, secret};
+use postern_core::model::{DeviceHandle, GrantId, Secret, Timestamp, UserId, secret};
 use postern_core::port::Key;
 use serde::{Deserialize, Serialize};
 
@@ -51,4 +51,9 @@ pub(super) fn grant(account: UserId, id: GrantId) -> RecordKey<Grant> {
 /// The window of the authorization codes that an account has got.
 pub(super) fn authorizations(account: UserId) -> Key {
     Key::new(account, "oidc-authorizations")
+}
+
+/// The window of the authorization codes that one browser has got for an account.
+pub(super) fn device_authorizations(account: UserId, device: DeviceHandle) -> Key {
+    Key::new(account, format_args!("oidc-authorizations/{device}"))
 }

@@ -320,16 +320,22 @@ async fn slow_grant_beyond_100_of_a_browser_evicts_the_least_recently_used_and_s
 }
 
 #[tokio::test]
-async fn account_gets_100_authorization_codes_in_5_minutes() {
+async fn browser_gets_100_authorization_codes_in_5_minutes_and_its_account_200() {
     let (app, client, mut browser) = portal().await;
     let mut second_browser = signed_in(&app, ADA).await;
+    app.advance(MINUTE);
+    let mut third_browser = signed_in(&app, ADA).await;
     let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     for _ in 1..100 {
         client.code(&mut browser, &[]).await;
     }
     let refused = client.authorize(&mut browser, &[]).await;
     assert_eq!((refused.status, refused.location()), (429, None));
-    assert_eq!(client.error(&mut second_browser, &[SILENT]).await, "temporarily_unavailable");
+    assert_eq!(client.error(&mut browser, &[SILENT]).await, "temporarily_unavailable");
+    for _ in 0..100 {
+        client.code(&mut second_browser, &[]).await;
+    }
+    assert_eq!(client.error(&mut third_browser, &[SILENT]).await, "temporarily_unavailable");
     client.renew(&tokens).await;
     client.code(&mut signed_in(&app, GRACE).await, &[]).await;
     app.advance(5 * MINUTE + 1);
