@@ -163,6 +163,25 @@ impl Grants {
         Ok(kept.iter().map(|grant| grant.id).collect())
     }
 
+    /// Deletes grants. The same commit queues their back-channel logouts.
+    pub async fn end(&self, account: UserId, grants: &[Grant]) -> Result<(), InternalError> {
+        if grants.is_empty() {
+            return Ok(());
+        }
+        let key = users::tables::grant_index(account);
+        let catalog = self.registry.current().await?;
+        let mut tx = self.backend.begin();
+        while let Some(mut index) = tx.get(&key).await? {
+            index.retain(|id| grants.iter().all(|grant| grant.id != *id));
+            tx.put(&key, &index, None)?;
+            self.delete(&mut tx, account, grants, &[], &catalog)?;
+            if tx.commit().await? {
+                break;
+            }
+        }
+        Ok(())
+    }
+
     /// Deletes the grants that are no longer valid. The same commit queues their back-channel logouts, and lets the
     /// account forget its signed-out devices. First, the grants of each session in `new_proofs` get its factor.
     pub async fn end_invalid(

@@ -156,7 +156,7 @@ impl Provider {
         Ok(self.hinted_grants(hint).await?.iter().any(|grant| accounts.contains(&(hint.sub, grant.browser))))
     }
 
-    /// Ends what the browser's sign-out has left of the sign-in that an ID token names: a program, or the tokens of
+    /// Ends what the browser's sign-out has left of the sign-in that an ID token names: a program, or the grants of
     /// the application in another browser.
     async fn end_hinted_sign_in(
         &self,
@@ -164,14 +164,13 @@ impl Provider {
         hint: &IdTokenHint,
         network: Network,
     ) -> Result<(), InternalError> {
-        for grant in self.hinted_grants(hint).await? {
-            if grant.is_program {
+        let grants = self.hinted_grants(hint).await?;
+        match grants.iter().find(|grant| grant.is_program) {
+            Some(program) => {
                 let name = application.audit_name();
-                self.users.sign_out_without_session(hint.sub, grant.device(), network, Some(&name)).await?;
-            } else {
-                self.grants.update(hint.sub, grant.id, Grant::revoke_tokens).await?;
+                self.users.sign_out_without_session(hint.sub, program.device(), network, Some(&name)).await
             }
+            None => self.grants.end(hint.sub, &grants).await,
         }
-        Ok(())
     }
 }

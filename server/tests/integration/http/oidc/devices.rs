@@ -210,6 +210,16 @@ async fn logout_with_the_id_token_of_a_program_ends_only_that_program() {
 }
 
 #[tokio::test]
+async fn logout_without_cookies_sends_a_logout_for_the_hinted_sign_in() {
+    let (app, receiver, client, mut browser) = portal_with_logouts().await;
+    let tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    navigate(&mut app.browser(), &url(LOGOUT, &[("id_token_hint", &tokens.id_token)])).await;
+    client.assert_revoked(&tokens).await;
+    receiver.expect_logout(&app, &client, &tokens).await;
+    assert_eq!(devices(&app).await, ["browser: "]);
+}
+
+#[tokio::test]
 async fn ending_all_other_sessions_ends_programs() {
     let (app, _, mut browser) = portal().await;
     let terminal = Client::register_program(&app, settings("Terminal")).await;
