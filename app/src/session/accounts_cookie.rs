@@ -13,8 +13,6 @@ use postern_core::seal::{LookupKey, Sealer};
 
 use super::{browser, cookies, tables};
 
-const MAX_ENTRIES: usize = 8;
-
 pub(super) struct AccountsCookie {
     /// Its key is permanent, because grants outlive a rotation of the master key.
     sealer: Sealer,
@@ -36,8 +34,7 @@ impl AccountsCookie {
         accounts: &[(UserId, DeviceHandle)],
         entropy: &dyn Entropy,
     ) -> Result<Cookie<'static>, InternalError> {
-        let newest = &accounts[..accounts.len().min(MAX_ENTRIES)];
-        let sealed = records::seal(&self.sealer, &tables::accounts_cookie(), &newest, entropy)?;
+        let sealed = records::seal(&self.sealer, &tables::accounts_cookie(), &accounts, entropy)?;
         Ok(cookies::build(self.name(), BASE64URL_NOPAD.encode(&sealed), browser::COOKIE_MAX_AGE, self.https))
     }
 

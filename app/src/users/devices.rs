@@ -8,6 +8,9 @@ use postern_core::model::{
 use super::service::Users;
 use crate::audit::{Action, Actor, AuditEvent};
 
+/// How many sign-ins the accounts cookie lists.
+const MAX_SIGN_INS: usize = 8;
+
 /// What a browser is called after a sign-in.
 #[derive(Clone, Copy)]
 pub struct SignInDevice {
@@ -82,6 +85,20 @@ impl Users {
             }
         }
         Ok(found)
+    }
+
+    /// Returns the [earlier sign-ins](Self::earlier_sign_ins) that fit into the accounts cookie beside the current one.
+    /// Signs the older ones out, because the browser could not do so later.
+    pub(super) async fn trim_earlier_sign_ins(
+        &self,
+        context: &SessionContext,
+    ) -> Result<Vec<(UserId, DeviceHandle)>, InternalError> {
+        let mut kept = self.earlier_sign_ins(context).await?;
+        let evicted = kept.split_off(kept.len().min(MAX_SIGN_INS - 1));
+        for (id, device) in evicted {
+            self.sign_out_without_session(id, device, context.network, None).await?;
+        }
+        Ok(kept)
     }
 
     /// Signs a device out at the request of somebody who has no session on it. `application` has asked for it.

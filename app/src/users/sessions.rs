@@ -429,7 +429,10 @@ impl Users {
         let others = signed_in_context.browser.devices.iter().filter(|other| !other.has_same_account(&device.id));
         let devices = std::iter::once(device.id).chain(others.copied()).collect();
         let current = (signed_in_context.session.user, device.handle);
-        let earlier = metrics::best_effort("earlier sign-ins", self.earlier_sign_ins(signed_in_context).await);
+        // Boxed, because it contains a whole account update.
+        let trimmed = Box::pin(self.trim_earlier_sign_ins(signed_in_context)).await;
+        // After a failure the cookie keeps every entry, and the next sign-in trims it.
+        let earlier = metrics::best_effort("earlier sign-ins", trimmed);
         let earlier = earlier.unwrap_or_else(|| signed_in_context.browser.accounts.clone());
         SignedIn {
             session: signed_in_context.session.clone(),

@@ -117,6 +117,24 @@ async fn sign_out_ends_the_tokens_of_an_account_that_used_the_browser_before() {
 }
 
 #[tokio::test]
+async fn ninth_account_in_a_browser_signs_the_first_out() {
+    let (app, receiver, client, mut browser) = portal_with_logouts().await;
+    let first = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
+    let mut others = Vec::new();
+    for number in 2..=9 {
+        client.renew(&first).await;
+        app.advance(IDLE);
+        pass_email_step(&app, &mut browser, &format!("user{number}@example.org")).await;
+        others.push(client.sign_in(&mut browser, &[ALL_SCOPES]).await);
+    }
+    client.assert_revoked(&first).await;
+    receiver.expect_logout(&app, &client, &first).await;
+    let second = client.renew(&others[0]).await;
+    browser.post_form(forms::SIGN_OUT, &[]).await;
+    client.assert_revoked(&second).await;
+}
+
+#[tokio::test]
 async fn sign_in_after_a_sign_out_revives_no_token() {
     let (app, client, mut browser) = portal().await;
     let ended = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
