@@ -224,14 +224,14 @@ impl AuthorizationRequest {
 /// Returns whether a redirect URI has a private scheme or is on loopback (RFC 8252 §7), and is not the portal's own.
 fn leads_to_program(uri: &str, issuer: &str) -> bool {
     let Ok(url) = Url::parse(uri) else { return true };
-    match (url.scheme(), url.host()) {
-        ("https", _) => false,
-        ("http", _) if url.origin().ascii_serialization() == issuer => false,
-        ("http", Some(Host::Domain(name))) => name == "localhost" || name.ends_with(".localhost"),
-        ("http", Some(Host::Ipv4(address))) => address.is_loopback(),
-        ("http", Some(Host::Ipv6(address))) => address.is_loopback(),
-        _ => true,
-    }
+    let is_loopback = match url.host() {
+        Some(Host::Domain(name)) => name.trim_end_matches('.').rsplit('.').next() == Some("localhost"),
+        Some(Host::Ipv4(address)) => address.is_loopback(),
+        Some(Host::Ipv6(address)) => address.to_canonical().is_loopback(),
+        None => false,
+    };
+    let is_web = matches!(url.scheme(), "http" | "https");
+    !is_web || (is_loopback && url.origin().ascii_serialization() != issuer)
 }
 
 fn parse_challenge(parameters: &Parameters, application: &OpenIdApplication) -> Result<Option<Hash>, OAuthError> {

@@ -38,6 +38,8 @@ async fn public_client_with_a_native_redirect_uri_needs_a_confirmation_every_tim
         ("IPv4", "http://127.0.0.1:8000/callback"),
         ("IPv6", "http://[::1]:8000/callback"),
         ("Name", "http://localhost:8000/callback"),
+        ("TLS", "https://127.0.0.1:8443/callback"),
+        ("Subdomain", "https://photos.localhost:8443/callback"),
         ("Scheme", "app.photos:/callback"),
     ] {
         let client = Client::register_public(&app, with_redirect_uri(name, uri)).await;
@@ -53,7 +55,7 @@ async fn public_client_with_a_native_redirect_uri_needs_a_confirmation_every_tim
 }
 
 #[tokio::test]
-async fn client_with_a_secret_or_an_https_redirect_uri_needs_no_confirmation() {
+async fn client_with_a_secret_or_a_remote_redirect_uri_needs_no_confirmation() {
     let (app, _, mut browser) = portal().await;
     let confidential = Client::register(&app, with_redirect_uri("Server", "http://127.0.0.1:8000/callback")).await;
     let public = Client::register_public(&app, settings("Board")).await;
