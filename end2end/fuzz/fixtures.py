@@ -370,3 +370,39 @@ def hardware_token():
     body = key_file().body
     call("POST", "/admin/hardware-tokens/import", body, headers=admin_token())
     return Fixture(path={"serial": body["file"].split(",")[0]})
+
+
+# Null leaves a setting out, so that the generated ones cannot contradict those of a fixture.
+NO_SETTINGS = dict.fromkeys(
+    "name description url who level level_from fresh hosts paths public redirect_uris post_logout_redirect_uris "
+    "backchannel_logout_uri algorithm scopes refresh_lifetime allow_http".split()
+)
+
+
+@fixture("POST /admin/applications")
+def application_settings():
+    return Fixture(body=NO_SETTINGS | {"name": f"App {next(serial)}", "redirect_uris": ["https://app.example.org/"]})
+
+
+@fixture(*(f"{method} /admin/applications/{{application}}" for method in ["GET", "PATCH", "DELETE"]))
+@fixture("POST /admin/applications/{application}/secrets")
+@fixture("DELETE /admin/applications/{application}/secrets/previous", has_previous_secret=True)
+def application(has_previous_secret: bool = False):
+    settings = application_settings().body
+    name = settings["name"]
+    call("POST", "/admin/applications", settings, headers=admin_token())
+    if has_previous_secret:
+        call("POST", f"/admin/applications/{name}/secrets", headers=admin_token())
+    return Fixture(path={"application": name}, body=NO_SETTINGS | {"level": 3})
+
+
+@fixture("POST /admin/groups")
+def group_settings():
+    return Fixture(body={"name": f"group-{next(serial)}", "description": None})
+
+
+@fixture("PATCH /admin/groups/{group}", "DELETE /admin/groups/{group}")
+def group():
+    settings = group_settings().body
+    call("POST", "/admin/groups", settings, headers=admin_token())
+    return Fixture(path={"group": settings["name"]}, body=group_settings().body)
