@@ -38,12 +38,12 @@ pub async fn report_start(services: &Services) {
     log_mistakes(services);
 }
 
-/// Logs the settings that keep people out. `postern doctor` lists the other warnings too.
+/// Logs the settings that keep people out or let strangers in. `postern doctor` lists the other warnings too.
 pub fn log_mistakes(services: &Services) {
     let catalog = services.applications.last_known();
     for application in catalog.applications() {
         for warning in catalog.warnings(application, &services.backend.settings) {
-            if matches!(warning, Warning::UnknownGroup { .. } | Warning::Host { .. }) {
+            if matches!(warning, Warning::UnknownGroup { .. } | Warning::OpenedPath { .. } | Warning::Host { .. }) {
                 tracing::warn!(application = application.name, problem = warning.describe(), "check this application");
             }
         }

@@ -2431,6 +2431,7 @@ application-warning-level-3 = Wessen Postfach sign_up zulässt, kann ein Konto a
 application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netz verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
 application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, sie lässt also niemanden zu.
 application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
+application-warning-opened-path = Eine frühere Regel macht { $path } für einige Methoden öffentlich. Nennen Sie speziellere Pfade zuerst.
 admin-applications = Anwendungen
 admin-applications-intro = Diese Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse Proxy.
 admin-applications-none = Es gibt noch keine Anwendung.

@@ -2448,6 +2448,7 @@ application-warning-level-3 = Anybody whose mailbox sign_up admits can create an
 application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
 application-warning-unknown-group = The group { $group } does not exist, so it admits nobody.
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
+application-warning-opened-path = An earlier rule makes { $path } public for some methods. Put specific paths first.
 admin-applications = Applications
 admin-applications-intro = These applications sign people in with OpenID Connect, or are behind a reverse proxy.
 admin-applications-none = There is no application yet.

@@ -2443,6 +2443,7 @@ application-warning-level-3 = Toute personne dont sign_up admet l’adresse peut
 application-warning-http = Les URI de redirection peuvent utiliser http sur un réseau privé, où les codes circulent en clair (allow_http).
 application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’admet donc personne.
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
+application-warning-opened-path = Une règle précédente rend { $path } public pour certaines méthodes. Placez les chemins précis en premier.
 admin-applications = Applications
 admin-applications-intro = Ces applications connectent les personnes avec OpenID Connect ou se trouvent derrière un proxy inverse.
 admin-applications-none = Il n’y a pas encore d’application.

@@ -260,7 +260,9 @@ impl ApplicationFields {
             connection,
         };
         check_reachable(&application.rules().unwrap_or_default())?;
-        application.proxy().map_or(Ok(()), |proxy| check_not_opened(&proxy.paths))?;
+        if let Some(path) = application.proxy().and_then(ProxyConnection::opened_path) {
+            return Err(InvalidField::ShadowedPath(path.to_string()));
+        }
         Ok(application)
     }
 
@@ -404,22 +406,6 @@ fn check_reachable(rules: &Rules) -> Result<(), InvalidField> {
             // A last rule that makes `/` public protects only the paths before it.
             None if !is_restricted(&list[earlier]) && list[..earlier].iter().any(is_restricted) => {}
             None => return Err(InvalidField::RuleForAllPaths),
-        }
-    }
-    Ok(())
-}
-
-/// Refuses a restricted path below one that is public for some methods. `OPTIONS` is exempt, because a CORS preflight
-/// never has cookies.
-fn check_not_opened(rules: &[PathRule]) -> Result<(), InvalidField> {
-    for (index, rule) in rules.iter().enumerate().filter(|(_, rule)| rule.access != PathAccess::Public) {
-        let opens = |earlier: &PathRule| {
-            let is_above = earlier.path != rule.path && earlier.path.covers_all_of(&rule.path);
-            let is_preflight = texts(&earlier.methods) == ["OPTIONS"];
-            earlier.access == PathAccess::Public && is_above && !is_preflight
-        };
-        if rule.methods.is_empty() && rules[..index].iter().any(opens) {
-            return Err(InvalidField::ShadowedPath(rule.path.to_string()));
         }
     }
     Ok(())

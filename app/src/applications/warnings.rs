@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::application::{Application, Source};
 use super::catalog::{Catalog, HostProblem};
-use super::proxy::PathAccess;
+use super::proxy::{PathAccess, ProxyConnection};
 use crate::backend::Settings;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -22,6 +22,10 @@ pub enum Warning {
     /// A file names a group that does not exist.
     UnknownGroup {
         group: GroupName,
+    },
+    /// In a rules file, an earlier rule makes this restricted path public for some methods.
+    OpenedPath {
+        path: String,
     },
     /// A stored host admits nobody.
     Host {
@@ -42,6 +46,7 @@ impl Warning {
             Self::AllowsHttp => t!("application-warning-http"),
             Self::UnknownGroup { group } => t!("application-warning-unknown-group", group = group.as_str()),
             Self::Host { host, problem } => format!("{} {}", problem.describe(host), t!("application-warning-host")),
+            Self::OpenedPath { path } => t!("application-warning-opened-path", path = path),
             Self::PreviousSecret => t!("application-warning-previous-secret"),
         }
     }
@@ -69,6 +74,8 @@ impl Catalog {
         warnings.extend(openid.and_then(|it| it.previous_secret).map(|_| Warning::PreviousSecret));
         let unknown = application.groups().into_iter().filter(|name| self.groups().find(name).is_none());
         warnings.extend(unknown.map(|group| Warning::UnknownGroup { group }));
+        let opened = application.proxy().and_then(ProxyConnection::opened_path);
+        warnings.extend(opened.map(|path| Warning::OpenedPath { path: path.to_string() }));
         let hosts = self.host_problems(application).into_iter();
         warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
         warnings

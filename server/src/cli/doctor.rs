@@ -168,7 +168,8 @@ async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
         }
     }
     let finding = |(warning, names): (Warning, Vec<String>)| {
-        let severity = if matches!(warning, Warning::Host { .. }) { Problem } else { Advice };
+        let severity =
+            if matches!(warning, Warning::Host { .. } | Warning::OpenedPath { .. }) { Problem } else { Advice };
         let subject = if warning == Warning::Level3WithoutGroups { "level 3" } else { "applications" };
         (subject, (severity, format!("{}: {}", names.join(", "), warning.describe())))
     };
