@@ -183,12 +183,13 @@ impl AdminService {
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.edit(&mut tx, id).await?;
-            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, std::slice::from_ref(name)).await?;
-            if !created.is_empty() && change != Membership::JoinOrCreate {
-                return Err(AdminRefusal::NoGroup(name.clone()).into());
-            }
+            let to_create = if change == Membership::JoinOrCreate { std::slice::from_ref(name) } else { &[] };
+            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, to_create).await?;
             let group = find_group(&all, name)?;
             let ids = &mut account_mut(&mut edit.user)?.groups;
+            if ids.contains(&group.id) == (change != Membership::Leave) {
+                return Ok(false);
+            }
             ids.retain(|id| *id != group.id && !all.is_deleted(*id));
             if change != Membership::Leave {
                 if ids.len() >= MAX_MEMBERSHIPS {

@@ -144,13 +144,16 @@ async fn deleting_a_group_and_using_it_at_once_never_both_succeed() {
 }
 
 #[tokio::test]
-async fn every_change_to_a_group_is_audited() {
+async fn every_change_to_a_group_is_audited_unless_it_changes_nothing() {
     let app = portal().await;
     let admin = &app.portal.admin;
     member(&app, CAROL, &[]).await;
     admin.create_group(&named("staff")).await.done();
     app.advance(SECOND);
-    admin.add_to_group(&CAROL, &group("staff")).await.done();
+    admin.remove_from_group(&CAROL, &group("staff")).await.done();
+    for _ in 0..2 {
+        admin.add_to_group(&CAROL, &group("staff")).await.done();
+    }
     app.advance(SECOND);
     admin.change_group(&group("staff"), &named("all")).await.done();
     app.advance(SECOND);
