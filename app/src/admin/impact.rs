@@ -1,6 +1,7 @@
 //! Works out whom a change to an application affects, with the rules that decide requests.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use postern_core::engine::InternalError;
 use postern_core::model::{Timestamp, UserId};
@@ -27,7 +28,7 @@ pub struct Impact {
     /// The people whom only their domain admits from now on. They need an email code, unless they have entered one within
     /// 90 days, and their app passwords and tokens stop working until then.
     pub may_need_email_code: AffectedPeople,
-    /// Whether a level or a freshness gets stricter. App passwords and tokens that do not meet it stop working.
+    /// Whether a level or a freshness gets stricter for somebody. App passwords and tokens that do not meet it stop working.
     pub needs_stronger_proof: bool,
     /// The URLs that no longer need a sign-in.
     pub public_urls: Vec<String>,
@@ -77,7 +78,6 @@ impl AdminService {
         let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
         let differences = differences(&before, &with_upcoming_level(after));
         let mut impact = Impact {
-            needs_stronger_proof: differences.iter().any(Difference::needs_stronger_proof),
             public_urls: urls(differences.iter().filter(|difference| difference.after.is_empty())),
             ..Impact::default()
         };
@@ -122,6 +122,7 @@ impl Impact {
             if !before.is_entitled() && after.is_entitled() {
                 gained.push(difference);
             }
+            self.needs_stronger_proof |= before.is_entitled() && difference.needs_stronger_proof(principal);
             if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
                 by_domain.push(difference);
             }
@@ -151,12 +152,19 @@ impl Impact {
 }
 
 impl Difference {
-    fn needs_stronger_proof(&self) -> bool {
-        let level = |requirements: &[Requirement]| requirements.iter().map(|it| it.level).max();
-        let max_age = |requirements: &[Requirement]| requirements.iter().filter_map(|it| it.max_age).min();
-        let is_fresher = max_age(&self.after).is_some_and(|new| max_age(&self.before).is_none_or(|old| new < old));
-        level(&self.after) > level(&self.before) || is_fresher
+    fn needs_stronger_proof(&self, principal: &Principal) -> bool {
+        let (old_level, old_age) = strictest(&self.before, principal);
+        let (new_level, new_age) = strictest(&self.after, principal);
+        new_level > old_level || new_age < old_age
     }
+}
+
+/// Returns the highest level and the shortest freshness that apply to an account.
+fn strictest(requirements: &[Requirement], principal: &Principal) -> (u8, Duration) {
+    let rules = requirements.iter().filter_map(|it| it.for_account(&principal.address, &principal.groups));
+    rules.fold((0, Duration::MAX), |(level, age), rule| {
+        (level.max(rule.level), age.min(rule.max_age.unwrap_or(Duration::MAX)))
+    })
 }
 
 fn urls<'d>(differences: impl IntoIterator<Item = &'d Difference>) -> Vec<String> {

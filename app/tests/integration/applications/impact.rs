@@ -138,3 +138,11 @@ async fn upcoming_level_is_not_reported_again_by_another_change() {
     change_wiki(&app, json!({ "level": 3, "level_from": "2002-01-01" })).await.done();
     assert_eq!(preview(&app, json!({ "description": "Pages" })).await, Impact::default());
 }
+
+#[tokio::test]
+async fn stricter_level_for_some_is_noticed_although_others_have_it_already() {
+    let app = organisation().await;
+    let paths = |level| json!({ "paths": [{ "path": "/x", "who": ["group:it"], "level": 3 }, { "path": "/x", "level": level }] });
+    change_wiki(&app, paths(2)).await.done();
+    assert!(preview(&app, paths(3)).await.needs_stronger_proof);
+}
