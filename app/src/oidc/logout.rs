@@ -6,7 +6,7 @@ use std::time::Duration;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Network;
-use postern_core::port::{JobId, Lane, NewJob};
+use postern_core::port::{JobId, Lane, LeasedJob, NewJob};
 use serde_json::json;
 use tokio::sync::Notify;
 
@@ -26,6 +26,8 @@ const LEASE: Duration = Duration::from_secs(30);
 const MAX_BACKOFF: Duration = Duration::from_mins(10);
 /// The longest wait of a logout that was not attempted, because its application was busy.
 const MAX_POSTPONEMENT: Duration = Duration::from_mins(1);
+/// With the back-off, a logout waits for about a quarter of an hour for an instance that knows its application.
+const MAX_LEASES_WHILE_UNKNOWN: u32 = 10;
 
 /// A logout that is due.
 #[derive(Debug)]
@@ -35,17 +37,17 @@ pub struct Logout {
     subject: LogoutJob,
     application: Arc<OpenIdApplication>,
     job: JobId,
-    attempt: u32,
+    lease_count: u32,
 }
 
 impl Logout {
     pub fn client_id(&self) -> &str {
         &self.application.id
     }
+}
 
-    fn backoff(&self) -> Duration {
-        Duration::from_secs(2_u64.saturating_pow(self.attempt))
-    }
+fn backoff(lease_count: u32) -> Duration {
+    Duration::from_secs(2_u64.saturating_pow(lease_count))
 }
 
 /// Why a logout was not delivered.
@@ -95,20 +97,22 @@ impl LogoutQueue {
         let now = self.backend.now();
         while let Some(leased) = store.lease(Lane::Logout, now + LEASE, now).await? {
             let job = self.backend.records.open(&tables::logout_job(), &leased.value);
-            let job = InternalError::skip_unreadable(job.map(Some))?;
-            if let Some(job) = job
-                && let Some(application) = self.registry.find_client(&job.client_id).await?
-                && let Some(uri) = application.connection.backchannel_logout_uri.clone()
-            {
-                return Ok(Some(Logout {
-                    uri,
-                    subject: job,
-                    application,
-                    job: leased.id,
-                    attempt: leased.lease_count,
-                }));
+            let Some(subject) = InternalError::skip_unreadable(job.map(Some))? else {
+                store.finish(leased.id).await?;
+                continue;
+            };
+            let LeasedJob { id: job, lease_count, .. } = leased;
+            match self.registry.find_client(&subject.client_id).await? {
+                Some(application) => match application.connection.backchannel_logout_uri.clone() {
+                    Some(uri) => return Ok(Some(Logout { uri, subject, application, job, lease_count })),
+                    None => store.finish(job).await?,
+                },
+                // Another instance may have reloaded its configuration file earlier.
+                None if lease_count < MAX_LEASES_WHILE_UNKNOWN => {
+                    store.postpone(job, now + backoff(lease_count)).await?;
+                }
+                None => store.finish(job).await?,
             }
-            store.finish(leased.id).await?;
         }
         Ok(None)
     }
@@ -140,7 +144,7 @@ impl LogoutQueue {
     /// # Errors
     /// Fails if the store is unavailable. The logout is then due when its lease ends.
     pub async fn postpone(&self, logout: Logout) -> Result<(), InternalError> {
-        let due = self.backend.now() + logout.backoff().min(MAX_POSTPONEMENT);
+        let due = self.backend.now() + backoff(logout.lease_count).min(MAX_POSTPONEMENT);
         Ok(self.backend.store.postpone(logout.job, due).await?)
     }
 
@@ -164,7 +168,7 @@ impl LogoutQueue {
         if matches!(delivery, Ok(()) | Err(DeliveryFailure { is_permanent: true, .. })) {
             return Ok(self.backend.store.finish(logout.job).await?);
         }
-        let backoff = logout.backoff().min(MAX_BACKOFF);
-        Ok(self.backend.store.postpone(logout.job, self.backend.now() + backoff).await?)
+        let delay = backoff(logout.lease_count).min(MAX_BACKOFF);
+        Ok(self.backend.store.postpone(logout.job, self.backend.now() + delay).await?)
     }
 }

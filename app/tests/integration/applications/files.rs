@@ -5,7 +5,7 @@ use postern_app::applications::{Declarations, HostProblem, ReloadError, Source, 
 use serde_json::json;
 
 use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
-use crate::accounts::applications::{Client, declare};
+use crate::accounts::applications::{Client, declare, deliver_logouts, register};
 use crate::harness::{ResultExt, TestApp};
 
 #[tokio::test]
@@ -109,4 +109,18 @@ async fn reload_during_an_outage_applies_at_once_and_is_audited_afterwards() {
     registry.retry_audit().await;
     let expected = ["application.registered notes.example.org", "application.removed notes.example.org"];
     assert_eq!(audited(&app, "application").await, expected);
+}
+
+#[tokio::test]
+async fn logout_waits_for_an_instance_that_has_its_application_in_a_file() {
+    let app = TestApp::open().await;
+    let not_reloaded = app.second_instance().await;
+    let forge = Client { id: "forge", level: 1, who: None };
+    register(&app, &[forge]).await;
+    let carol = member(&app, CAROL, &[]).await;
+    forge.redeem(&app, &forge.authorize(&carol).await.expect("a code")).await.expect("tokens");
+    app.portal.users.sign_out(&carol.context).await.done();
+    assert!(deliver_logouts(&not_reloaded).await.is_empty());
+    app.advance(SECOND * 10);
+    assert_eq!(deliver_logouts(&app).await.len(), 1);
 }
