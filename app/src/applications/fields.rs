@@ -196,26 +196,32 @@ impl ApplicationFields {
     /// # Errors
     /// Names the first invalid field. The kind of connection cannot be changed.
     pub fn change(&self, current: &Application, now: Timestamp) -> Result<Application, InvalidField> {
-        let mut fields = self.clone().or(current.into());
-        if self.level.is_none() && non_blank(fields.level_from.as_ref()).is_none() {
-            // Removing the date must not start the stricter level.
-            fields.level = Some(current.requirement.level);
-        }
+        let (level, upcoming_level) = self.levels(current, now)?;
+        let fields = Self { level: Some(level), ..self.clone() }.or(current.into());
         let connection = match &current.connection {
             Connection::OpenId(openid) => Connection::OpenId(fields.openid(openid.secret, openid.previous_secret)?),
             Connection::ReverseProxy(_) => Connection::ReverseProxy(fields.proxy()?),
         };
-        let mut changed = fields.application(current.id.clone(), current.source, connection)?;
-        if let Some(from) = non_blank(fields.level_from.as_ref()) {
-            let level = std::mem::replace(&mut changed.requirement.level, current.requirement.level);
-            let from = Timestamp::parse_day_or_time(from).ok();
-            let from = from.filter(|from| now < *from && level > current.requirement.level);
-            changed.upcoming_level = Some(UpcomingLevel { level, from: from.ok_or(InvalidField::LevelFrom)? });
-        }
-        Ok(changed)
+        Ok(Application { upcoming_level, ..fields.application(current.id.clone(), current.source, connection)? })
     }
 
-    /// Fills in what is not given. A level that is given never inherits the start of another.
+    /// Returns the level that applies right after a change, and the one that follows it.
+    fn levels(&self, current: &Application, now: Timestamp) -> Result<(u8, Option<UpcomingLevel>), InvalidField> {
+        let present = current.requirement.level;
+        let given = optional(self.level, level, InvalidField::Level)?;
+        match (given, self.level_from.as_deref().map(str::trim)) {
+            (None, None) => Ok((present, current.upcoming_level)),
+            (given, None | Some("")) => Ok((given.unwrap_or(present), None)),
+            (given, Some(from)) => {
+                let level = given.or(current.upcoming_level.map(|upcoming| upcoming.level));
+                let level = level.filter(|level| *level > present).ok_or(InvalidField::LevelFrom)?;
+                let from = Timestamp::parse_day_or_time(from).ok().filter(|from| now < *from);
+                Ok((present, Some(UpcomingLevel { level, from: from.ok_or(InvalidField::LevelFrom)? })))
+            }
+        }
+    }
+
+    /// Fills in what is not given.
     fn or(self, other: Self) -> Self {
         Self {
             name: self.name.or(other.name),
@@ -223,7 +229,7 @@ impl ApplicationFields {
             url: self.url.or(other.url),
             who: self.who.or(other.who),
             level: self.level.or(other.level),
-            level_from: self.level_from.or(other.level_from.filter(|_| self.level.is_none())),
+            level_from: self.level_from.or(other.level_from),
             fresh: self.fresh.or(other.fresh),
             hosts: self.hosts.or(other.hosts),
             paths: self.paths.or(other.paths),

@@ -261,7 +261,7 @@ impl Gate {
         }
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
         let edit = self.users.edit_of(value.user, user, tx.now);
-        self.users.save_last_use(&mut tx, edit).await?;
+        self.users.save_without_refusal(&mut tx, edit).await?;
         tx.commit().await.map(drop)
     }
 }

@@ -120,25 +120,34 @@ impl Presented {
             }
             Self::RefreshToken { scopes } => {
                 let scopes = scopes.clone().unwrap_or_else(|| grant.scopes.clone());
-                Ok(decide_refresh(hash, scopes, grant, application.connection.is_public(), now))
+                let decide = if application.connection.is_public() { decide_rotating } else { decide_fixed };
+                Ok(decide(hash, scopes, grant, now))
             }
         }
     }
 }
 
-/// Only the refresh tokens of public clients rotate. One can be presented again until its successor is used.
-fn decide_refresh(hash: Hash, scopes: Scopes, grant: &Grant, rotates: bool, now: Timestamp) -> Decision {
-    let last = grant.last_exchange.filter(|last| last.presented == hash);
-    let is_recent = last.is_some_and(|last| now < last.at + REFRESH_GRACE);
+/// Decides on the refresh token of a public client. It can be presented again until its successor is used.
+fn decide_rotating(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> Decision {
     if grant.refresh_token == Some(hash) {
-        let newest = grant.access_tokens.first().filter(|it| last.is_some_and(|last| last.access_token == it.hash));
-        let is_same = is_recent && newest.is_some_and(|token| token.scopes == scopes);
-        return if is_same && !rotates { Decision::Repeat } else { Decision::Issue(scopes) };
+        return Decision::Issue(scopes);
     }
-    match last {
-        Some(_) if rotates && is_recent => Decision::Repeat,
-        Some(_) if rotates => Decision::Replace(scopes),
-        _ => Decision::Replay,
+    match grant.last_exchange.filter(|last| last.presented == hash) {
+        Some(last) if now < last.at + REFRESH_GRACE => Decision::Repeat,
+        Some(_) => Decision::Replace(scopes),
+        None => Decision::Replay,
+    }
+}
+
+/// Decides on the refresh token of a confidential client, which does not rotate. Parallel requests get one response.
+fn decide_fixed(hash: Hash, scopes: Scopes, grant: &Grant, now: Timestamp) -> Decision {
+    if grant.refresh_token != Some(hash) {
+        return Decision::Replay;
+    }
+    let recent = grant.last_exchange.filter(|last| last.presented == hash && now < last.at + REFRESH_GRACE);
+    match (recent, grant.access_tokens.first()) {
+        (Some(last), Some(newest)) if newest.hash == last.access_token && newest.scopes == scopes => Decision::Repeat,
+        _ => Decision::Issue(scopes),
     }
 }
 
@@ -344,14 +353,13 @@ impl Provider {
         let is_basic_right = |secret| {
             application.connection.has_secret(secret) || application.connection.has_secret(form_decode(secret).expose())
         };
-        let result = match [
-            basic_secret.map(is_basic_right),
-            form_secret.map(|secret| application.connection.has_secret(secret)),
-        ] {
-            [None, None] if application.connection.is_public() => Ok(()),
-            _ if application.connection.is_public() => Err("a public client has no secret"),
-            [None, None] => Err("the client secret is missing"),
-            checks if checks.contains(&Some(false)) => Err("the client secret is wrong"),
+        let has_secret = basic_secret.is_some() || form_secret.is_some();
+        let are_right = basic_secret.is_none_or(is_basic_right)
+            && form_secret.is_none_or(|secret| application.connection.has_secret(secret));
+        let result = match (application.connection.is_public(), has_secret) {
+            (true, true) => Err("a public client has no secret"),
+            (false, false) => Err("the client secret is missing"),
+            (false, true) if !are_right => Err("the client secret is wrong"),
             _ => Ok(()),
         };
         let result = result.map_err(|description| InvalidClient.because(description).into());

@@ -217,7 +217,11 @@ impl Grants {
                     Self::put(&mut tx, account, &grant, Expect::Revision(revision))?;
                     has_changes = true;
                 }
-                if is_valid { &mut valid } else { &mut ended }.push(grant);
+                if is_valid {
+                    valid.push(grant);
+                } else {
+                    ended.push(grant);
+                }
             }
             self.delete(&mut tx, account, &ended, &[], &catalog)?;
             let mut index = stored.clone();
@@ -229,7 +233,7 @@ impl Grants {
             if let Some(owner) = user.account.as_mut().filter(|owner| !owner.signed_out_devices.is_empty()) {
                 owner.signed_out_devices.clear();
                 tx.expect(&users::tables::user(account), user_revision);
-                self.users.save_last_use(&mut tx, self.users.edit_of(account, user, now)).await?;
+                self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
                 has_changes = true;
             }
             if !has_changes || tx.commit().await? {

@@ -122,7 +122,7 @@ impl Users {
                     level: Some(access.level.number()),
                     ..event.about(id, &edit.user)
                 });
-                self.save_last_use(&mut tx, edit).await?;
+                self.save_without_refusal(&mut tx, edit).await?;
                 if tx.commit().await? {
                     break;
                 }
@@ -133,7 +133,7 @@ impl Users {
     }
 
     /// Like [`Self::save`], for a change that cannot be refused: it touches no unique key and is no limited action.
-    pub(crate) async fn save_last_use(
+    pub(crate) async fn save_without_refusal(
         &self,
         tx: &mut Transaction<'_>,
         edit: UserEdit<'_>,
@@ -279,7 +279,7 @@ impl Users {
             let id = context.session.user;
             let mut tx = Transaction::new(&self.backend.records, now);
             tx.expect(&tables::user(id), Expect::Revision(revision));
-            Box::pin(self.save_last_use(&mut tx, self.edit_of(id, user.clone(), now))).await?;
+            Box::pin(self.save_without_refusal(&mut tx, self.edit_of(id, user.clone(), now))).await?;
             let written = tx.commit().await;
             self.backend.check_last_use_write(written)?;
         }
