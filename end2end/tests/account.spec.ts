@@ -163,7 +163,7 @@ test("data export contains the account's data but no secrets", async ({ visitor,
   expect(file.suggestedFilename()).toMatch(/\.json$/);
   const text = await readFile(await file.path(), "utf8");
   const exported = JSON.parse(text);
-  expect(exported).toMatchObject({ address: ADA, sessions: [{ browser: "Chrome on Linux" }] });
+  expect(exported).toMatchObject({ address: ADA, devices: [{ browser: "Chrome on Linux" }] });
   expect(exported.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Hardware token"]));
   expect(exported.activity.length).toBeGreaterThanOrEqual(4);
   for (const secret of [app.key, token.replaceAll(" ", ""), ...codes, ...codes.map((code) => code.slice(5))]) expect(text).not.toContain(secret);

@@ -125,7 +125,7 @@ test.describe(() => {
     await test.step("the audit log says who opened the application", async () => {
       await admin.followLink("Audit log");
       await admin.filter({ application: WIKI });
-      await expect(admin.rows).toHaveText([/person1/, /person1/]);
+      await expect(admin.rows).toHaveText([/person1/, /person1/, /application.registered/]);
       const download = ada.page.waitForEvent("download");
       await ada.page.getByRole("link", { name: "Export as CSV" }).click();
       expect((await readFile(await (await download).path(), "utf8")).match(/application\.opened/g)).toHaveLength(2);
