@@ -114,10 +114,13 @@ impl Crawler {
         for action in form_actions(&page) {
             self.actions.insert(action.clone());
             let fields: BTreeSet<String> = page.form(&action).into_iter().map(|(name, _)| name).collect();
-            for field in fields {
+            // A payload that is saved outdates the form's version.
+            let no_version = fields.contains("version").then_some(("version", ""));
+            for field in &fields {
                 for payload in PAYLOADS {
-                    let response = browser.post(&page, &action, &[(&field, payload)]).await;
-                    self.assert_escaped(browser, response, (&action, &field), payload).await;
+                    let inputs: Vec<_> = no_version.into_iter().chain([(field.as_str(), payload)]).collect();
+                    let response = browser.post(&page, &action, &inputs).await;
+                    self.assert_escaped(browser, response, (&action, field), payload).await;
                 }
             }
         }
