@@ -66,12 +66,18 @@ impl Model {
 
     async fn sign_in_after_theft(&mut self, index: Index) {
         self.steal_cookies();
+        let browser = self.browsers[0].clone();
+        let cookies = self.cookies[0].clone();
         // A sign-in in the same browser ends the stolen session, and one in another browser does not.
         if index.index(4) > 0 {
             self.browsers[0] = self.app.visitor().await;
             self.cookies[0] = CookieJar::default();
         }
-        self.sign_in(Actor::Owner, &self.address.clone(), false, Some(index).filter(|it| it.index(2) == 0)).await;
+        let factor = Some(index).filter(|it| it.index(2) == 0);
+        if self.sign_in(Actor::Owner, &self.address.clone(), false, factor).await.is_none() {
+            self.browsers[0] = browser;
+            self.cookies[0] = cookies;
+        }
     }
 
     pub async fn apply(&mut self, event: Event, index: Index) -> Option<()> {

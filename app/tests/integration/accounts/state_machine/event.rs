@@ -141,7 +141,9 @@ impl Threat {
         events.extend(ENVIRONMENT.map(|(event, weight)| (event, weight, true)));
         let own_events: &[Event] = match self {
             Self::MailboxOnly | Self::RelayedCodes => &[],
-            Self::StaleCookie => &[Event::StealCookie, Event::ThiefPostsDuringStepUp],
+            Self::StaleCookie => {
+                &[Event::StealCookie, Event::ThiefPostsDuringStepUp, Event::Act(Actor::Attacker, Action::SignOut)]
+            }
             Self::HelpDesk => {
                 &[Abuse::ChangeAccount, Abuse::InviteOwnMailbox, Abuse::AlterInvitation].map(Event::HelpDesk)
             }
