@@ -97,8 +97,8 @@ test("Gitea creates an account at the first sign-in and makes a group's member a
 
 test("oauth2-proxy refreshes in parallel until the person leaves the group", { tag: "@slow" }, async ({ ada, client, portal }) => {
   const { page } = ada;
-  client.register("Dashboard");
   portal.accounts("group", "add", ADA, "staff");
+  client.register("Dashboard");
   const upstream = createServer(({ headers }, response) => {
     response.setHeader("content-type", "text/html").end(`<h1>${headers["x-forwarded-email"]}</h1><p>${headers["x-forwarded-preferred-username"]}<p>${headers["x-forwarded-groups"]}`);
   }).listen(0, "127.0.0.1").unref();
