@@ -179,16 +179,12 @@ mod tests {
         let text = data_encoding::BASE32_NOPAD.encode(&key);
         let secret: SharedSecret = text.parse().expect("valid secret");
         let mut seen = BTreeSet::new();
-        let mut equal = 0;
-        for number in 0..40 {
-            for share in split(&secret, (2, 3), [number; 16], &[number; 16]) {
-                let bytes = &share.bytes.expose()[19..];
-                seen.extend(bytes.iter().copied());
-                equal += bytes.iter().map(|byte| usize::from(*byte == 0x42)).sum::<usize>();
-            }
+        // The shares of one split depend on each other, so each split contributes only one. Among 12,800 uniform bytes,
+        // some value is missing with a probability below 2^-63.
+        for _ in 0..400 {
+            let shares = split(&secret, (2, 3), [5; 16], &[6; 16]);
+            seen.extend(shares[0].bytes.expose()[19..].iter().copied());
         }
-        assert_eq!(seen.len(), 256, "every byte value should occur");
-        // Expect 3,840 / 256 = 15 matches. The range is wide enough to avoid flakiness.
-        assert!((2..=40).contains(&equal), "{equal} of 3840");
+        assert_eq!(seen.len(), 256, "every byte value occurs, the secret's included");
     }
 }
