@@ -3,8 +3,8 @@
 //! The store has one counter of reserved bytes. Each process reserves in blocks to reduce contention on it. The unused
 //! reservation of a process that exits is freed by the next [recount](Quota::correct).
 //!
-//! A recount is not atomic, so it can miss the unused reservations of other processes, at most two blocks each. The
-//! quota can be exceeded by that much.
+//! A recount is not atomic, so it can miss the unused reservations of other processes, at most two blocks each, and
+//! those of requests in progress. The quota can be exceeded by that much until the next recount.
 
 use std::sync::{Mutex, PoisonError};
 
