@@ -6,7 +6,7 @@ SHELL := bash
 .NOTPARALLEL:
 .PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants recording
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
-.PHONY: qr-library vault-libraries quorum-library
+.PHONY: qr-library vault-libraries quorum-library icons
 
 BEGAN := $(shell date +%s)
 TARGET := $(abspath $(or $(CARGO_TARGET_DIR),target))
@@ -148,3 +148,11 @@ vault-libraries: setup-node ## Copies the cryptography libraries for vault impor
 quorum-library: setup-node ## Copies the Ed25519 library into public/
 	$(call step,quorum-library,mkdir -p public/quorum/vendor; \
 	for file in index.js LICENSE; do cp end2end/node_modules/@noble/ed25519/$$file public/quorum/vendor/; done)
+
+LUCIDE := lucide-static@1.94.0
+ICONS := arrow-up-right check chevron-down circle-alert file-text key laptop life-buoy lock mail plus rectangle-ellipsis \
+	shield-check smartphone square-terminal usb
+
+icons: ## Copies the icons from Lucide into public/
+	$(call step,icons,package=$$(mktemp -d); tar -xzf "$$package/$$(npm pack --silent --pack-destination "$$package" $(LUCIDE))" -C "$$package"; \
+	cp "$$package"/package/LICENSE $(ICONS:%="$$package"/package/icons/%.svg) public/icons/vendor/; rm -r "$$package")
