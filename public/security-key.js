@@ -190,9 +190,7 @@ function start() {
 
   /** @param {HTMLFormElement} form */
   async function ceremony(form) {
-    const name = /** @type {HTMLInputElement | null} */ (form.elements.namedItem("name"))?.value;
-    // The server reports an invalid name, before the key is needed.
-    if (name?.trim() === "") return form.submit();
+    const name = /** @type {HTMLInputElement | null} */ (form.elements.namedItem("name"))?.value.trim() || undefined;
     const isCreate = form.dataset.ceremony === "create";
     autofill?.abort();
     setBusy(true);
@@ -208,9 +206,8 @@ function start() {
       if (key === null) return location.reload();
       setBusy(false);
       if (isCreate && key === "cancelled") {
-        const withoutPin = form.querySelector("[data-without-passkey]");
-        notify(withoutPin ? "cancelled-new" : "cancelled-passkey");
-        withoutPin?.removeAttribute("hidden");
+        notify("cancelled-new");
+        form.querySelector("[data-without-passkey]")?.removeAttribute("hidden");
       } else {
         notify(key);
       }

@@ -12,14 +12,18 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 
 /// Entries of `public/` that browsers never request.
-const EXCLUDED_ENTRIES: [&str; 2] = ["package.json", "tests"];
+const EXCLUDED_ENTRIES: [&str; 3] = ["icons", "package.json", "tests"];
+
+/// The frames around a page. Each has its own stylesheet.
+const FRAMES: [&str; 3] = ["card", "site", "employee"];
 
 /// Maximum quality. Compared with 9, the build takes two seconds longer and the assets are 8% smaller.
 const BROTLI_QUALITY: i32 = 11;
 
 fn main() {
     let root = Path::new(&env_var("CARGO_MANIFEST_DIR")).join("..").canonicalize().expect("server/ is in a workspace");
-    let mut files = vec![("postern.css".to_owned(), stylesheet(&watch_path(&root, "style")))];
+    let style = watch_path(&root, "style");
+    let mut files = FRAMES.map(|frame| (format!("{frame}.css"), stylesheet(&style, frame))).to_vec();
     let public = watch_path(&root, "public");
     collect(&public, &public, &mut files);
     files.sort();
@@ -57,10 +61,11 @@ fn watch_path(root: &Path, name: &str) -> PathBuf {
     path
 }
 
-/// Concatenates the CSS files listed in `style/order`.
-fn stylesheet(dir: &Path) -> Vec<u8> {
+/// Concatenates the CSS files of a frame. Each line of `style/order` names a file, and then the frames that load it.
+fn stylesheet(dir: &Path, frame: &str) -> Vec<u8> {
     let order = fs::read_to_string(dir.join("order")).expect("style/order can be read");
-    let names = order.lines().map(str::trim).filter(|name| !name.is_empty());
+    let lines = order.lines().filter_map(|line| line.split_once(' '));
+    let names = lines.filter(|(_, frames)| frames.split_whitespace().any(|it| it == frame)).map(|(name, _)| name);
     names.flat_map(|name| fs::read(dir.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))).collect()
 }
 

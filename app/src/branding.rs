@@ -21,6 +21,8 @@ const MAX_LOGO_BYTES: usize = 256 << 10;
 #[derive(Clone, Debug, Default)]
 pub struct Branding {
     pub logo: Option<Logo>,
+    /// Replaces `logo` on pages in the dark theme.
+    pub logo_dark: Option<Logo>,
     pub accent: Option<Accent>,
 }
 

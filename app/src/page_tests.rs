@@ -7,6 +7,7 @@ use postern_core::model::Language;
 fn all_pages() -> Vec<(String, String)> {
     let mut samples = crate::ui::samples::Samples::default();
     crate::account::samples(&mut samples);
+    crate::account::invitation_samples(&mut samples);
     crate::admin::samples(&mut samples);
     crate::clients::samples(&mut samples);
     crate::factors::email::samples(&mut samples);
@@ -63,7 +64,7 @@ fn every_page_renders_in_german() {
     assert_eq!(english.len(), german.len());
     for (name, html) in german {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"de\">"), "{name}");
-        assert!(html.contains("Zum Inhalt springen"), "{name}");
+        assert!(html.contains("Postern, Startseite"), "{name}");
     }
 }
 
@@ -182,7 +183,7 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 26] = [
+const REPEATABLE_FORMS: [&str; 28] = [
     "/admin/account",
     "/admin/accounts",
     "/admin/application",
@@ -190,7 +191,9 @@ const REPEATABLE_FORMS: [&str; 26] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/export",
+    "/forms/account/hotp/begin",
     "/forms/account/sign-out-device",
+    "/forms/account/totp/begin",
     "/forms/admin/audit/verify",
     "/forms/admin/demo",
     "/forms/clients/another",
@@ -324,11 +327,11 @@ fn fields_labelled_optional_are_not_marked_required() {
 #[test]
 fn accounts_are_offered_a_passkey_before_other_factors() {
     let pages = all_pages();
-    for name in ["account-required", "account-mail-only"] {
+    for name in ["add-required", "add-first", "add-another"] {
         let (_, html) = pages.iter().find(|(other, _)| other == name).expect(name);
         let position = |text| html.find(text).expect(text);
-        assert!(position("Passkey (recommended)") < position("Authenticator app"), "{name}");
-        assert!(html.contains("href=\"/security-keys\" class=\"button filled\""), "{name}");
+        assert!(position("data-ceremony=\"create\"") < position("Use an authenticator app"), "{name}");
+        assert!(!html.contains("/security-keys\"") && !html.contains("/totp\""), "{name} links to the walkthrough");
     }
 }
 

@@ -154,7 +154,10 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
     let assets = Assets {
         accent: accent.as_ref().map(|(path, _)| path.clone()),
         logo: branding.logo.as_ref().map(|logo| logo.path.clone()),
-        stylesheet: path("postern.css").to_owned(),
+        logo_dark: branding.logo_dark.as_ref().map(|logo| logo.path.clone()),
+        card_stylesheet: path("card.css").to_owned(),
+        site_stylesheet: path("site.css").to_owned(),
+        employee_stylesheet: path("employee.css").to_owned(),
         icon: path("favicon.svg").to_owned(),
         touch_icon: path("touch-icon.png").to_owned(),
         social_card: path("social-card.png").to_owned(),
@@ -166,7 +169,9 @@ pub fn routes<S: Clone + Send + Sync + 'static>(branding: &Branding) -> (Router<
     if let Some((path, css)) = accent {
         routes = routes.route(&path, get(async move || (immutable(CSS), css.clone())));
     }
-    if let Some(logo) = &branding.logo {
+    // Identical files have one path, which can be routed only once.
+    let logo_dark = branding.logo_dark.iter().filter(|_| assets.logo_dark != assets.logo);
+    for logo in branding.logo.iter().chain(logo_dark) {
         // Webmail shows the logo on another site.
         let headers = (immutable(logo.media_type), [("cross-origin-resource-policy", "cross-origin")]);
         let content = Bytes::from_owner(logo.content.clone());
@@ -216,7 +221,7 @@ mod tests {
     /// selectors.
     #[test]
     fn has_pseudo_class_never_appears_in_selector_list() {
-        let css = text("postern.css");
+        let css = ["card.css", "site.css", "employee.css"].map(text).concat();
         let before_braces = css.split('{').filter_map(|text| text.rsplit([';', '}', '/']).next());
         let selector_lists: Vec<_> = before_braces.filter(|selectors| selectors.contains(":has(")).collect();
         assert!(!selector_lists.is_empty());

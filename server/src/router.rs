@@ -62,6 +62,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             services.gate.clone(),
             services.oidc.clone(),
         ),
+        account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
         hardware_tokens::routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
@@ -109,11 +110,12 @@ pub fn router(dependencies: RouterConfig<'_>) -> Router {
     Edge::new(config, site, sessions, proxies, requests_per_network).wrap(routes)
 }
 
-/// Serves the W3C well-known URLs that direct password managers to the account page.
+/// Serves the W3C well-known URLs that direct password managers to the account's sign-in methods.
 fn well_known(origin: &str) -> Router<Site> {
-    let account = format!("{origin}{}", Page::Account);
-    let endpoints = Json(json!({ "enroll": account, "manage": account }));
+    let enroll = format!("{origin}{}", Page::AddPasskey);
+    let manage = format!("{origin}{}", Page::Security);
+    let endpoints = Json(json!({ "enroll": enroll, "manage": manage }));
     Router::new()
         .route("/.well-known/passkey-endpoints", get(async move || endpoints.clone()))
-        .route("/.well-known/change-password", get(async || Redirect::to(Page::Account.path())))
+        .route("/.well-known/change-password", get(async || Redirect::to(Page::Security.path())))
 }

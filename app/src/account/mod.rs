@@ -7,6 +7,7 @@ mod from_session;
 mod pages;
 mod reports;
 mod service;
+mod suggestion;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::Gate;
@@ -17,15 +18,23 @@ use crate::ui::Routes;
 pub(crate) use deletion::{AccountDeletion, DeletionReason};
 pub use export::Export;
 pub use from_session::ClaimableFactor;
+pub use pages::invitation::routes as invitation_routes;
+#[cfg(test)]
+pub(crate) use pages::invitation::samples as invitation_samples;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
+pub use suggestion::Suggestion;
 
 /// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate` and `provider`.
 pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, provider: Provider) -> Routes {
     let users = &accounts.users;
-    pages::overview::routes()
+    pages::security::routes()
+        .merge(pages::activity::routes())
+        .merge(pages::profile::routes())
+        .merge(pages::lost_device::routes())
+        .merge(pages::rename_factor::routes())
         .provide(gate)
         .provide(provider)
         .provide(SecurityKeys::new(users.clone()))
@@ -35,6 +44,8 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, p
         .merge(pages::change_address::routes())
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
+        .merge(pages::home::routes())
+        .merge(pages::add_factor::routes())
         .provide(accounts.clone())
         .merge(pages::report::routes(reports, notes))
         .api(api::routes().with_state(users.clone()))

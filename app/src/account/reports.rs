@@ -115,11 +115,8 @@ impl Reports {
         let event = self.audit.event(Action::AccountReported, Actor::ANONYMOUS, Some(context.network));
         effects.audit.push(event.about(*id, user));
         effects.notify(user, context, &AccountChange::Reported(outcome.clone()))?;
-        if let Some(former) = ticket.former_address(user, effects.now)
-            && let Some(mut copy) = effects.notifications.first().cloned()
-        {
-            copy.email.to = email_code::State::read(&former.record.state)?.address;
-            effects.notifications.push(copy);
+        if let Some(former) = ticket.former_address(user, effects.now) {
+            effects.copy_to(email_code::State::read(&former.record.state)?.address);
         }
         Ok(())
     }

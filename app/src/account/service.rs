@@ -330,7 +330,9 @@ impl Accounts {
                 let factor = user.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
                 self.users.authorize(AccountAction::KeepFactor(id), context, user, effects.now)?;
                 assurance::keep_factor(user, id, effects.now);
-                effects.record(user, context, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
+                let change =
+                    AccountChange::FactorAdded { name: factor.name.clone(), provider: None, is_before_codes: false };
+                effects.record(user, context, &factor.kind, &change)?;
                 Ok(factor.name)
             })
             .await

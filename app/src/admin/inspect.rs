@@ -299,10 +299,12 @@ fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&Sess
 fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
+    let key = (record.kind == security_key::KIND).then(|| security_key::State::read(&record.state)).transpose()?;
     Ok(FactorView {
         id: record.id.to_string(),
         kind: record.kind.to_string(),
         name: record.name.clone(),
+        provider: key.and_then(|key| key.provider()).map(str::to_owned),
         added_at: record.added_at.rfc3339(),
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         left: left.map(|codes| codes.remaining()),

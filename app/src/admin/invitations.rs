@@ -17,7 +17,11 @@ use super::views::{Invitation, InvitationReport};
 use crate::applications::Groups;
 use crate::audit::Action;
 use crate::import::FileProblem;
-use crate::users::{AccountFilter, AccountOrder, Invitee, UserEdit, address_factor, address_of, tables, user_names};
+use crate::users::records::InvitationTicket;
+use crate::users::{
+    AccountFilter, AccountOrder, INVITATION, Invitee, UserEdit, address_factor, address_of, inviter_name, tables,
+    user_names,
+};
 use crate::{email, i18n};
 
 /// The number of invitations on a page.
@@ -110,8 +114,8 @@ impl AdminService {
         Ok(report)
     }
 
-    /// Sends an invitation again, even an expired one, and extends it. Nothing else changes, not even who vouches for
-    /// it. The extension ends with the operator's role.
+    /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
+    /// who vouches for it. The extension ends with the operator's role.
     ///
     /// # Errors
     ///
@@ -124,7 +128,7 @@ impl AdminService {
             let (mut edit, invitation) = self.edit_invitation(&mut tx, address).await?;
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
-            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups())?;
+            let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await? {
                 return Ok(sent);
@@ -206,7 +210,14 @@ impl AdminService {
                 account_mut(&mut edit.user)?.groups.clone_from(&groups.ids);
             }
             self.apply_invitee(tx, &mut edit, invitee).await?;
-            PendingInvitation { expires_at: tx.now, is_revoked: false, is_from_administrator, issuer, resent_by: None }
+            PendingInvitation {
+                expires_at: tx.now,
+                is_revoked: false,
+                is_from_administrator,
+                issuer,
+                resent_by: None,
+                link_nonce: None,
+            }
         } else {
             // The help desk can only send an administrator's invitation again.
             let changes_name = invitee.display_name.is_some() && invitee.display_name != earlier.display_name;
@@ -219,7 +230,7 @@ impl AdminService {
             |it: PendingInvitation| it.is_open(tx.now) && it.is_from_administrator == invitation.is_from_administrator;
         let is_repetition =
             earlier.invitation.is_some_and(had_the_same) && gives_the_same(&earlier, account_mut(&mut edit.user)?);
-        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all)?;
+        let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
         self.users.save(tx, edit).await?;
         Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition })
@@ -286,8 +297,9 @@ impl AdminService {
         Ok(edit.zip(invitation).ok_or(AdminRefusal::NoInvitation)?)
     }
 
-    /// Gives an account an invitation that lasts from now on, with its email and its audit event.
-    pub(super) fn send_invitation(
+    /// Gives an account an invitation that lasts from now on, with its email and its audit event. The links in earlier
+    /// emails become void.
+    pub(super) async fn send_invitation(
         &self,
         tx: &mut Transaction<'_>,
         edit: &mut UserEdit<'_>,
@@ -297,13 +309,16 @@ impl AdminService {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        let inviter = inviter_name(tx, invitation).await?;
+        let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
+        let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
         let account = account_mut(&mut edit.user)?;
-        account.invitation = Some(PendingInvitation { expires_at, ..invitation });
+        account.invitation = Some(PendingInvitation { expires_at, link_nonce: Some(ticket.nonce), ..invitation });
         let mut event = self.event(Action::InvitationSent).address(&address);
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
-        let email = i18n::with_language(account.language, || email::invitation(self.emails.sender(), address, now));
-        self.emails.stage(tx, email)?;
+        let render = || email::invitation(self.emails.sender(), address, inviter.as_deref(), link, now);
+        self.emails.stage(tx, i18n::with_language(account.language, render))?;
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
         Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoInvitation)?)

@@ -221,12 +221,8 @@ impl AdminService {
             {
                 let resent_by = self.issue(&mut tx).await?;
                 let catalog = self.registry.current().await?;
-                self.send_invitation(
-                    &mut tx,
-                    &mut edit,
-                    PendingInvitation { resent_by, ..invitation },
-                    catalog.groups(),
-                )?;
+                let invitation = PendingInvitation { resent_by, ..invitation };
+                self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
             }
             let Change { event, notification } = self.notified_change(AccountChange::AddressChanged(new.masked()));
             self.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;

@@ -147,6 +147,8 @@ pub struct FactorView {
     pub kind: String,
     /// The name that the owner chose.
     pub name: String,
+    /// The provider that a passkey claims, if it is a known one. It is not verified: never approve a key because of it.
+    pub provider: Option<String>,
     /// When the factor was added.
     pub added_at: String,
     /// When the factor was last verified.

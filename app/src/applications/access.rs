@@ -9,7 +9,7 @@ use postern_core::rules::gate::{Method, Requirement, SessionProofs, Shortfall, T
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
-use super::application::{Application, Connection};
+use super::application::{Application, Connection, UpcomingLevel};
 use super::catalog::Catalog;
 use super::groups::Groups;
 use crate::backend::Settings;
@@ -187,12 +187,18 @@ impl AccessVerdict {
 pub struct ApplicationVerdict {
     /// The name to show, such as `Wiki` or `wiki.example.org`.
     pub name: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub description: Option<String>,
     /// The URL at which it starts.
     pub url: String,
     /// The verdict for that URL.
     pub access: AccessVerdict,
     /// When a stricter level starts for which the account has no factor yet (RFC 3339).
     pub needs_factor_by: Option<String>,
+}
+
+fn unreachable_upcoming_level(application: &Application, principal: &Principal) -> Option<UpcomingLevel> {
+    application.upcoming_level.filter(|upcoming| principal.reachable_level < upcoming.level)
 }
 
 impl Catalog {
@@ -209,16 +215,29 @@ impl Catalog {
     pub fn verdicts(&self, principal: &Principal, now: Timestamp) -> Vec<ApplicationVerdict> {
         let verdict = |application: &Application| {
             let (url, access) = self.explain_start(application, principal, now)?;
-            let is_out_of_reach = |level| access.is_allowed() && principal.reachable_level < level;
-            let upcoming = application.upcoming_level.filter(|upcoming| is_out_of_reach(upcoming.level));
+            let upcoming = unreachable_upcoming_level(application, principal).filter(|_| access.is_allowed());
             Some(ApplicationVerdict {
                 name: application.name.clone(),
+                description: application.description.clone(),
                 url: application.url.clone().or(url)?,
                 needs_factor_by: upcoming.map(|upcoming| upcoming.from.rfc3339()),
                 access,
             })
         };
         self.applications().filter_map(verdict).collect()
+    }
+
+    /// Returns the applications that an account can open now, but not once their stricter level has started, each with
+    /// that level. The earliest comes first.
+    pub fn upcoming_levels(&self, principal: &Principal, now: Timestamp) -> Vec<(&Application, UpcomingLevel)> {
+        let upcoming = |application| {
+            let upcoming = unreachable_upcoming_level(application, principal)?;
+            let (_, access) = self.explain_start(application, principal, now)?;
+            access.is_allowed().then_some((application, upcoming))
+        };
+        let mut levels: Vec<_> = self.applications().filter_map(upcoming).collect();
+        levels.sort_by_key(|(_, upcoming)| upcoming.from);
+        levels
     }
 
     /// Returns where an account would begin in an application, and the verdict for that. Behind a proxy, this is the

@@ -1,6 +1,6 @@
 //! An application: something that Postern protects.
 
-use postern_core::model::{GroupName, Timestamp};
+use postern_core::model::{FactorStrength, GroupName, Timestamp};
 use postern_core::rules::gate::{Member, Requirement, Rules};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -53,6 +53,13 @@ pub enum Source {
 pub struct UpcomingLevel {
     pub level: u8,
     pub from: Timestamp,
+}
+
+impl UpcomingLevel {
+    /// Returns whether only a passkey or a security key reaches the level.
+    pub const fn needs_key(self) -> bool {
+        self.level >= FactorStrength::Key.level()
+    }
 }
 
 impl<G, C> Application<G, C> {

@@ -5,8 +5,9 @@ use serde::{Deserialize, Serialize};
 
 use super::template::{Content, Envelope, Sender};
 use crate::i18n::{self, Message, support_contact, time};
+use postern_core::factor::recovery_codes;
 use postern_core::model::{
-    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Role, SessionHandle, Timestamp,
+    BrowserName, Email, EmailAddress, EventKind, EventSource, Language, Role, SessionHandle, Timestamp, User,
 };
 use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 
@@ -15,7 +16,13 @@ const MAX_SOURCES: usize = 5;
 
 /// An account event that triggers a notification. Strings hold a factor or app password name, or a masked email.
 pub enum AccountChange {
-    FactorAdded(String),
+    FactorAdded {
+        name: String,
+        /// The provider that a passkey claims.
+        provider: Option<&'static str>,
+        /// Whether the account has no recovery codes yet. The notification then covers those that come with the factor.
+        is_before_codes: bool,
+    },
     FactorRenamed(String),
     FactorRemoved(String),
     KeyCloned(String),
@@ -53,9 +60,14 @@ pub enum AccountChange {
 }
 
 impl AccountChange {
+    /// Returns the change for a factor that was just enrolled.
+    pub fn enrolment(user: &User, name: String, provider: Option<&'static str>) -> Self {
+        Self::FactorAdded { name, provider, is_before_codes: user.find_by_kind(&recovery_codes::KIND).is_none() }
+    }
+
     pub const fn kind(&self) -> EventKind {
         match self {
-            Self::FactorAdded(_) => EventKind::Enrolled,
+            Self::FactorAdded { .. } => EventKind::Enrolled,
             Self::FactorRenamed(_) => EventKind::Renamed,
             Self::FactorRemoved(_) => EventKind::Removed,
             Self::KeyCloned(_) => EventKind::Cloned,
@@ -90,7 +102,7 @@ impl AccountChange {
     /// Returns the name of the factor, app password, role or token that was changed.
     pub fn name(&self) -> Option<&str> {
         match self {
-            Self::FactorAdded(name)
+            Self::FactorAdded { name, .. }
             | Self::FactorRenamed(name)
             | Self::FactorRemoved(name)
             | Self::KeyCloned(name)
@@ -109,7 +121,8 @@ impl AccountChange {
 
     fn text(&self, support: Option<&str>) -> String {
         match self {
-            Self::FactorAdded(name) => t!("notification-enrolled", "text", name = name),
+            Self::FactorAdded { name, is_before_codes: false, .. } => t!("notification-enrolled", "text", name = name),
+            Self::FactorAdded { name, .. } => t!("notification-enrolled", "with-codes", name = name),
             Self::FactorRenamed(name) => t!("notification-renamed", "text", name = name),
             Self::FactorRemoved(name) => t!("notification-removed", "text", name = name),
             Self::KeyCloned(name) => t!("notification-cloned", "text", name = name),
@@ -136,7 +149,7 @@ impl AccountChange {
             Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
             Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
             Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
-            Self::FactorsReset => t!("notification-reset", "text"),
+            Self::FactorsReset => t!("notification-reset", "text", contact = support_contact(support)),
             Self::Unblocked => t!("notification-unblocked", "text"),
             Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = name),
             Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
@@ -260,9 +273,17 @@ impl Notification {
         source.retain(|part| !part.is_empty());
         let message = Message::new(title(kind), change.text(support));
         let mut content = content(message, time::full(origin.at), source.join(", "), report_link.clone());
+        if let AccountChange::FactorAdded { provider: Some(provider), .. } = change {
+            content.details.push((t!("notification-provider"), (*provider).to_owned()));
+        }
         if kind == EventKind::Disowned {
             let link = Some(format!("{}/sign-in", from.origin));
             content = Content { question: None, button: t!("notification-sign-in"), link, ..content };
+        } else if kind == EventKind::TokenAssigned {
+            let link = Some(format!("{}/account/security", from.origin));
+            let notes = vec![t!("notification-contact-support", contact = support_contact(support))];
+            content =
+                Content { question: None, button: t!("notification-token-assigned", "button"), link, notes, ..content };
         } else if report_link.is_none() {
             content.notes.push(t!("notification-contact-support", contact = support_contact(support)));
         } else if kind == EventKind::AddressReplaced {

@@ -184,16 +184,20 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
     .render(from, envelope)
 }
 
-/// Renders the invitation to create an account. It contains no secret: sign-up also needs a code that is sent to this
-/// address. The email expires together with the invitation.
-pub fn invitation(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
+/// Renders an invitation, whose `link` signs the person in. `inviter` is `None` for the command line. The email expires
+/// together with the invitation.
+pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, link: String, now: Timestamp) -> Email {
     Content {
         subject: t!("mail-invitation", "subject"),
         heading: t!("mail-invitation", portal = from.portal),
-        text: t!("mail-invitation", "text", days = INVITATION_LIFETIME.as_secs() / 86_400),
-        button: t!("mail-invitation", "button"),
-        notes: vec![t!("mail-invitation", "note"), t!("mail-invitation", "unexpected")],
-        link: Some(format!("{}/sign-in", from.origin)),
+        text: i18n::invitation(inviter, from.portal, &to),
+        button: t!("invitation-accept"),
+        notes: vec![
+            t!("invitation-valid-until", time = time::full(now + INVITATION_LIFETIME)),
+            t!("mail-invitation", "keep-private"),
+            t!("mail-invitation", "unexpected"),
+        ],
+        link: Some(link),
         ..Content::default()
     }
     .render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })

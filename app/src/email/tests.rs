@@ -19,7 +19,8 @@ struct Sample {
 }
 
 fn sender() -> Sender<'static> {
-    static BRANDING: crate::branding::Branding = crate::branding::Branding { logo: None, accent: None };
+    static BRANDING: crate::branding::Branding =
+        crate::branding::Branding { logo: None, logo_dark: None, accent: None };
     Sender { portal: "<b>Wall</b>", origin: ORIGIN, branding: &BRANDING }
 }
 
@@ -46,7 +47,7 @@ fn changes() -> [AccountChange; 27] {
         needs_recovery: false,
     };
     [
-        AccountChange::FactorAdded(name()),
+        AccountChange::FactorAdded { name: name(), provider: Some("1Password"), is_before_codes: false },
         AccountChange::FactorRenamed(name()),
         AccountChange::FactorRemoved(name()),
         AccountChange::KeyCloned(name()),
@@ -120,9 +121,10 @@ fn samples() -> Vec<Sample> {
         code: Some("042917".to_owned()),
     });
     let key = ApiKey::from([0xab; 20]);
+    let link = format!("{ORIGIN}/invitation?ticket=abc");
     let others = [
         ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
-        ("Invitation", invitation(sender(), ada(), at()), "/sign-in", None),
+        ("Invitation", invitation(sender(), ada(), Some("<i>Grace</i>"), link, at()), "/invitation?ticket=abc", None),
         ("Restored", super::template::restored(sender(), ada(), at(), at()), "/sign-in", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];

@@ -234,13 +234,16 @@ impl ForwardAuth {
         } else {
             (form_page(target, headers), Some(target.clone().shortened(MAX_FORM_ACTION_BYTES).to_string()))
         };
-        let request = ApplicationRequest { url: url.shortened(MAX_RETURN_PATH_BYTES).to_string(), form_action, nonce };
+        let url = url.shortened(MAX_RETURN_PATH_BYTES).to_string();
+        let name = gate.application_name(target);
+        let request = ApplicationRequest { url, form_action, nonce, name: name.clone() };
         if method.is_get() && refusal.is_resolvable() {
             let ticket = gate.tokens.issue_ticket(request, refusal.pass_state())?;
             return Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::Gate), cookie));
         }
         let address = ReturnAddress::new(site, Destination::Application(request))?;
-        let page = page::RefusalPage { site, host, user: user.as_ref(), address: &address };
+        let page =
+            page::RefusalPage { site, host: name.as_deref().unwrap_or(host), user: user.as_ref(), address: &address };
         let reply = if refusal.is_resolvable() {
             page.form_not_sent(*refusal, headers.get("sec-fetch-site").is_some_and(|site| site == "same-origin"))
         } else {

@@ -80,7 +80,7 @@ fn NewAppPasswordPage(
     let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
     let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(member)) if member == FACTOR_NAME_FIELD);
     let content = if hosts.is_empty() {
-        view! { <p><a href=Page::Account.path()>{t!("app-password-back")}</a></p> }.into_any()
+        view! { <p class="footnote"><a href=Page::Security.path()>{t!("app-password-back")}</a></p> }.into_any()
     } else {
         view! {
             <Card>
@@ -99,7 +99,7 @@ fn NewAppPasswordPage(
                     {lifetimes(&flash)}
                     <div class="actions">
                         <Submit label=t!("app-password-create") />
-                        <ButtonLink label=t!("app-password-back") href=Page::Account.path() kind=Kind::Quiet />
+                        <ButtonLink label=t!("app-password-back") href=Page::Security.path() kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
@@ -107,11 +107,11 @@ fn NewAppPasswordPage(
         .into_any()
     };
     view! {
-        <SingleColumn class="act">
+        <CardPage>
             <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
             {note.map(|note| view! { <Note note /> })}
             {content}
-        </SingleColumn>
+        </CardPage>
     }
 }
 
@@ -169,7 +169,7 @@ fn lifetimes(flash: &FlashMessage) -> AnyView {
 #[component]
 fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> impl IntoView {
     view! {
-        <SingleColumn class="act">
+        <CardPage>
             <Heading title=t!("app-password-created-heading", name = &name) lede=t!("app-password-created-intro") />
             <Note note=NoteView::wait(message!("app-password-shown-once")) />
             <Card class="secret-sheet">
@@ -186,8 +186,8 @@ fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> im
                     <Fact name=t!("app-password-opens")>{hosts.join(", ")}</Fact>
                 </Facts>
             </Card>
-            <p class="next-step"><ButtonLink label=t!("app-password-saved") href=Page::Account.path() /></p>
-        </SingleColumn>
+            <p class="next-step"><ButtonLink label=t!("app-password-saved") href=Page::Security.path() /></p>
+        </CardPage>
     }
 }
 

@@ -12,13 +12,16 @@ use postern_core::model::{FactorStrength, Refusal, SessionContext};
 use postern_core::rules::gate::{Method, Shortfall, Target, Unmatched};
 
 use super::error::{GateRefusal, PassState, UseCaseError};
+use super::level_prompt::claim_level_prompt;
 use super::service::{Gate, RefusedUser};
 use super::tokens::{COOKIE, PassCookie};
+use crate::applications::Application;
 use crate::i18n::support_contact;
 use crate::session::{Notes, cookies};
 use crate::ui::prelude::*;
 use crate::ui::{
     ApplicationRequest, Destination, Follow, Notice, RefusedForm, ReturnAddress, SignedInAs, Site, handle_refusal,
+    return_application,
 };
 use crate::users::SessionState;
 
@@ -56,6 +59,7 @@ async fn load_page() -> UiResult {
         return Ok(Reply::redirect(Page::SignIn));
     }
     let host = target.host();
+    let name = return_application().map_or_else(|| host.to_owned(), |application| application.name);
     let state = request.state().await?;
     let pass = match gate.issue_pass(&target, &method, &state, request.context.network).await {
         Ok(pass) => pass,
@@ -64,7 +68,7 @@ async fn load_page() -> UiResult {
         Err(UseCaseError::Refused(GateRefusal::Unmatched(unmatched))) => return Ok(no_rule(&site, unmatched, host)),
         Err(UseCaseError::Refused(refusal)) => {
             let user = gate.refused_user(&target, &method, &state);
-            let page = RefusalPage { site: &site, host, user: user.as_ref(), address: &address };
+            let page = RefusalPage { site: &site, host: &name, user: user.as_ref(), address: &address };
             return page.resolve(&request, &state, refusal).await;
         }
     };
@@ -74,6 +78,11 @@ async fn load_page() -> UiResult {
         let has_cookie = cookies::values(&expect_context::<Parts>().headers, COOKIE).next().is_some();
         return Ok(redirect_loop(&return_to, failed_pass, has_cookie).reply(&site));
     }
+    // One gate cookie opens all applications behind the proxy, so this is the only chance to ask for the others.
+    let is_behind_proxy = |application: &Application| application.proxy().is_some();
+    if claim_level_prompt(&gate.backend, &gate.registry.last_known(), &state, is_behind_proxy).await {
+        return Ok(Reply::redirect(Page::UpcomingLevel));
+    }
     let (href, cookie) = match pass {
         Some(pass) if !gate.is_own_domain(&pass.domain) => {
             (gate.tokens.issue_code(&return_to, pass, nonce.unwrap_or_default()).await?, None)
@@ -81,7 +90,7 @@ async fn load_page() -> UiResult {
         pass => (return_to.to_string(), pass.and_then(PassCookie::header)),
     };
     // Use a refresh page, because CSP `form-action` blocks cross-origin redirects after a form submission.
-    let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host), href);
+    let notice = Notice::new(t!("gate-opening"), t!("gate-opens", host = &name), t!("gate-open", host = &name), href);
     Ok(Notice { follow: Follow::Automatically, ..notice }.reply(&site).cookie(cookie))
 }
 
@@ -102,7 +111,7 @@ struct Interrupted {
 
 impl Interrupted {
     fn parse(address: &ReturnAddress) -> Option<Self> {
-        let Destination::Application(ApplicationRequest { url, form_action, nonce }) = &address.destination else {
+        let Destination::Application(ApplicationRequest { url, form_action, nonce, .. }) = &address.destination else {
             return None;
         };
         let (target, method) = form_action.as_ref().map_or((url, Method::get()), |action| (action, Method::post()));
@@ -121,7 +130,7 @@ async fn count_return(gate: &Gate, context: &SessionContext, url: &Target) -> Ui
     Ok(count)
 }
 
-/// Redirects to step-up authentication, or tells the user which factor to enrol first.
+/// Redirects to step-up authentication, or to the page that adds the missing factor.
 async fn step_up(
     request: &RequestContext,
     state: &SessionState,
@@ -138,17 +147,16 @@ async fn step_up(
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
         return Ok(Reply::redirect(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?));
     }
-    let needs_key = t!("gate-needs-key", host = host);
-    let account = (t!("gate-account"), Page::Account);
-    let (heading, text, link) = if required_strength != FactorStrength::Key {
-        (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), account)
-    } else if assurance::required_strength(state.user()) >= FactorStrength::Key {
-        let message = message!("recovery-approved-key-needed");
-        (needs_key, format!("{} {}", message.title, message.text), account)
-    } else {
-        (needs_key, t!("gate-add-key-first", host = host), (t!("gate-add-key"), Page::SecurityKeys))
-    };
-    Ok(page.notice(heading, text, link).reply(page.site).status(StatusCode::FORBIDDEN))
+    if required_strength != FactorStrength::Key {
+        return Ok(Reply::redirect(Page::AddFactor));
+    }
+    if !state.enrolled().any(|factor| factor.provenance.needs_approval) {
+        return Ok(Reply::redirect(Page::AddPasskey));
+    }
+    let link = (t!("gate-show-key"), Page::Security);
+    let text = t!("gate-key-not-approved", "text", contact = support_contact(page.site.support.as_deref()));
+    let notice = page.notice(t!("gate-key-not-approved", host = host), text, link);
+    Ok(notice.reply(page.site).status(StatusCode::FORBIDDEN))
 }
 
 const fn required_strength(refusal: GateRefusal) -> FactorStrength {

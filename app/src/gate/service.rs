@@ -212,6 +212,13 @@ impl Gate {
         Ok(Some(self.tokens.issue_pass(domain, state)?))
     }
 
+    /// Returns the name of the stored application at a URL. Those of the rules file have only hosts.
+    pub(super) fn application_name(&self, url: &Target) -> Option<String> {
+        let catalog = self.registry.last_known();
+        let application = catalog.application_at(url.host()).filter(|it| it.source == Source::Store)?;
+        Some(application.name.clone())
+    }
+
     /// Returns the domain of the gate cookie for a host.
     pub(super) fn cookie_domain(&self, host: &str) -> Option<String> {
         self.registry.last_known().gate().cookie_domain(host).map(str::to_owned)

@@ -1,6 +1,7 @@
 //! The store keys of the gate, and the associated data of its encrypted tokens.
 
 use postern_core::engine::RecordKey;
+use postern_core::model::UserId;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 
@@ -21,6 +22,11 @@ pub(super) fn pass(domain: &str) -> RecordKey<Pass> {
 /// Identifies the value of a gate cookie in the cache of decrypted ones. It is never stored.
 pub(super) fn cached_pass(domain: &str, value: &str) -> Key {
     Key::new(value, domain)
+}
+
+/// Counts how often an account was asked for the factor that an application will soon require.
+pub(super) fn level_prompts(account: UserId) -> Key {
+    Key::new(account, "level-prompts")
 }
 
 /// The associated data of a ticket.

@@ -4,6 +4,7 @@ use postern_core::engine::UseCaseError;
 use postern_core::model::{Hint, Refusal, Timestamp};
 
 use super::service::HardwareTokens;
+use crate::factors::recovery::after_setup;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 
@@ -25,7 +26,7 @@ async fn load_page() -> UiResult {
     let wanted = query("id").or_else(|| flash.echoed(field!(Confirm.serial)).map(str::to_owned));
     let tokens = HardwareTokens::unconfirmed(state.user());
     let Some(token) = tokens.min_by_key(|token| Some(&token.serial) != wanted.as_ref()) else {
-        return Ok(Reply::redirect(Page::Account));
+        return Ok(Reply::redirect(next_page()));
     };
     let page = view! { <ConfirmTokenPage serial=token.serial.clone() flash now=state.now /> };
     Ok(Reply::page(t!("hardware-token-heading"), &["countdown.js"], page))
@@ -35,9 +36,9 @@ async fn load_page() -> UiResult {
 async fn confirm(serial: Input, code: Input, next_code: Input) -> UiResult {
     let (request, tokens) = context::<HardwareTokens>()?;
     match tokens.confirm(&request.context, serial.text(), &code.code()?, &next_code.code()?).await {
-        Ok(name) => Ok(Reply::done(Outcome::FactorAdded, Page::Account).with("name", name)),
+        Ok(factor) => after_setup(&request, &tokens.users, factor).await,
         // The token was taken back, so its page is gone.
-        Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::Account)),
+        Err(UseCaseError::Refused(refusal @ Refusal::NotEnrolled)) => Ok(Reply::flash(refusal, Page::AddFactor)),
         Err(error) => Err(error.into()),
     }
 }
@@ -52,7 +53,8 @@ fn ConfirmTokenPage(serial: String, flash: FlashMessage, now: Timestamp) -> impl
     let refused = flash.refusal().is_some_and(Refusal::is_input_error);
     let lede = t!("hardware-token-intro", serial = &serial);
     view! {
-        <SingleColumn class="act">
+        <CardPage>
+            <Emblem icon=IconName::Token />
             <Heading title=t!("hardware-token-heading") lede />
             {note.map(|note| view! { <Note note /> })}
             <Card>
@@ -62,11 +64,11 @@ fn ConfirmTokenPage(serial: String, flash: FlashMessage, now: Timestamp) -> impl
                     <CodeField label=t!("hardware-token-next-code") id="next-code" name=field!(Confirm.next_code) refused />
                     <div class="actions">
                         <Submit label=t!("hardware-token-confirm") />
-                        <ButtonLink label=t!("app-password-back") href=Page::Account.path() kind=Kind::Quiet />
+                        <ButtonLink label=t!("add-factor-other") href=Page::AddFactor.path() kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
-        </SingleColumn>
+        </CardPage>
     }
 }
 

@@ -6,7 +6,7 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Paged, Result, Transaction};
 use postern_core::factor::hotp;
 use postern_core::model::{
-    AssignedToken, Code, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, User, UserId,
+    AssignedToken, Code, FactorId, FactorKind, FactorRecord, NextAttempt, Proof, Refusal, SessionContext, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Attempt, Policy};
@@ -23,7 +23,7 @@ const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
 #[derive(Clone)]
 pub struct HardwareTokens {
     backend: Arc<Backend>,
-    users: Users,
+    pub(super) users: Users,
 }
 
 impl HardwareTokens {
@@ -102,17 +102,29 @@ impl HardwareTokens {
         tokens.filter(|token| user.any_factor(token.factor).is_none())
     }
 
-    /// Makes an assigned token a factor of the account, and returns its name. Two consecutive codes show that the
+    /// Makes an assigned token a factor of the account, and returns its id. Two consecutive codes show that the
     /// user has the token, and where its counter or clock stands.
     ///
     /// # Errors
     ///
     /// Fails if the token is not assigned to the account, the codes are wrong, or a step-up is needed.
-    pub async fn confirm(&self, context: &SessionContext, serial: &str, first: &Code, second: &Code) -> Result<String> {
+    pub async fn confirm(
+        &self,
+        context: &SessionContext,
+        serial: &str,
+        first: &Code,
+        second: &Code,
+    ) -> Result<FactorId> {
         log_result(context, &CONFIRMATION, AuthEvent::Enrolled, self.try_confirm(context, serial, first, second).await)
     }
 
-    async fn try_confirm(&self, context: &SessionContext, serial: &str, first: &Code, second: &Code) -> Result<String> {
+    async fn try_confirm(
+        &self,
+        context: &SessionContext,
+        serial: &str,
+        first: &Code,
+        second: &Code,
+    ) -> Result<FactorId> {
         let id = context.session.user;
         let handle = context.session.handle;
         let state = self.users.load_session_state(context).await?;
@@ -144,10 +156,10 @@ impl HardwareTokens {
             user.record_proof(handle, Proof::new(factor, strength, effects.now));
             user.save_token_state(factor);
             effects.resets.push(attempts.clone());
-            effects.record(user, context, &kind, &AccountChange::FactorAdded(name.clone()))
+            effects.record(user, context, &kind, &AccountChange::enrolment(user, name.clone(), None))
         });
         confirmed.await?;
-        Ok(name)
+        Ok(factor)
     }
 }
 

@@ -15,10 +15,10 @@ macro_rules! t {
     };
 }
 
-/// Builds a [`Message`] from a Fluent message's value and `.text` attribute.
+/// Builds a [`Message`] from a Fluent message's value and `.text` attribute. Arguments are for the attribute.
 macro_rules! message {
-    ($id:literal) => {
-        $crate::i18n::Message::new(t!($id), t!($id, "text"))
+    ($id:literal $(, $name:ident = $value:expr)*) => {
+        $crate::i18n::Message::new(t!($id), t!($id, "text" $(, $name = $value)*))
     };
 }
 
@@ -37,7 +37,7 @@ use std::sync::OnceLock;
 
 use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
-use postern_core::model::{BrowserName, EventSource, Language, Role};
+use postern_core::model::{BrowserName, EmailAddress, EventSource, Language, Role};
 
 pub(crate) use locale::set_language;
 pub use locale::{Locale, current, page, scope, with_language};
@@ -85,6 +85,15 @@ pub(crate) fn split_at_slot(sentence: &str) -> [String; 2] {
 /// Returns the configured support contact, or "the operator of this portal".
 pub(crate) fn support_contact(configured: Option<&str>) -> String {
     configured.map_or_else(|| t!("default-contact"), str::to_owned)
+}
+
+/// Says who has invited an address to the portal. `inviter` is `None` for the command line.
+pub(crate) fn invitation(inviter: Option<&str>, portal: &str, address: &EmailAddress) -> String {
+    let address = address.to_string();
+    match inviter {
+        Some(inviter) => t!("invitation-intro", "inviter", inviter = inviter, portal = portal, address = &address),
+        None => t!("invitation-intro", portal = portal, address = &address),
+    }
 }
 
 /// Formats a browser name, e.g. `Firefox on Linux`. Empty if unknown.

@@ -402,6 +402,9 @@ impl Restorer {
             account.app_passwords.clear();
             account.role.iter_mut().for_each(|grant| grant.tokens.clear());
             account.recovery_link = None;
+            if let Some(invitation) = &mut account.invitation {
+                invitation.link_nonce = None;
+            }
         }
         let suspended = user.account.iter_mut().flat_map(|account| &mut account.suspended);
         for record in user.factors.iter_mut().chain(suspended) {

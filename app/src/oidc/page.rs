@@ -27,6 +27,7 @@ use crate::session::address_cookie;
 use crate::ui::path::{self, MAX_URL_LEN};
 use crate::ui::prelude::*;
 use crate::ui::{Destination, ErrorPage, Follow, Notice, PendingAuthorization, PendingId, ReturnAddress, Site};
+use crate::users::SessionState;
 
 /// How long an application is expected to wait for the response. After that it has probably forgotten its `state`.
 const REQUEST_LIFETIME: Duration = Duration::from_hours(1);
@@ -160,6 +161,10 @@ impl Flow<'_> {
         }
         let authorized = if context.is_signed_in() {
             let state = self.request.state().await?;
+            if !authorization.is_silent && self.claim_level_prompt(&state).await {
+                self.set_return_address(parameters, true)?;
+                return Ok(Reply::redirect(Page::UpcomingLevel));
+            }
             self.provider.authorize(context, &state, self.application, authorization, self.requested_at).await
         } else {
             Err(GateRefusal::SignIn(PassState::Invalid).into())
@@ -181,6 +186,13 @@ impl Flow<'_> {
             _ => AccessDenied.because("the account may not use this application"),
         };
         if authorization.is_silent { Ok(self.respond(Err(error))) } else { self.interact(parameters, refusal).await }
+    }
+
+    async fn claim_level_prompt(&self, state: &SessionState) -> bool {
+        let catalog = self.provider.registry.last_known();
+        self.application.upcoming_level.is_some()
+            && gate::claim_level_prompt(&self.provider.backend, &catalog, state, |it| it.id == self.application.id)
+                .await
     }
 
     /// Makes the pages that follow lead back to this request.
@@ -268,7 +280,8 @@ fn ConfirmationPage(name: String, account: String, address: String, is_native: b
     let title = t!("oidc-confirm", name = &name);
     let lede = t!("gate-signed-in-as", address = &address);
     view! {
-        <SingleColumn class="act">
+        <CardPage>
+            <Monogram name />
             <Heading title lede />
             <Card>
                 {warning.map(|warning| view! { <p>{warning}</p> })}
@@ -277,7 +290,7 @@ fn ConfirmationPage(name: String, account: String, address: String, is_native: b
                     <ButtonForm action=SwitchAccount::PATH label=t!("gate-switch-account") kind=Kind::Outlined />
                 </div>
             </Card>
-        </SingleColumn>
+        </CardPage>
     }
 }
 

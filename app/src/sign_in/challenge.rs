@@ -3,7 +3,7 @@
 use super::enter_code::remember_return_address;
 use super::service::SignIn;
 use crate::i18n::{Message, support_contact};
-use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog, FactorModule};
 use crate::ui::prelude::*;
 use crate::users::{Choice, FactorAnswer};
 use postern_core::engine::UseCaseError;
@@ -77,11 +77,14 @@ impl<'a> Challenge<'a> {
         if self.is_first_factor(current) {
             return form;
         }
+        let lost_device = (self.flow.page == Page::StepUp)
+            .then(|| view! { <ButtonLink label=t!("lost-title") href=Page::LostDevice.path() kind=Kind::Outlined /> });
         view! {
             {form}
             {links}
             <Disclosure summary=t!("challenge-no-factor")>
                 <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
+                {lost_device}
             </Disclosure>
         }
         .into_any()
@@ -116,8 +119,11 @@ impl<'a> Challenge<'a> {
     /// Renders the challenge form, or returns `None` if the factor kind is unsupported.
     fn form(&self, choice: &Choice, has_alternatives: bool) -> Option<AnyView> {
         if choice.next_attempt == NextAttempt::Never {
-            let text =
-                if has_alternatives { t!("challenge-locked", "text") } else { t!("challenge-locked", "only-factor") };
+            let text = if has_alternatives {
+                t!("challenge-locked", "text")
+            } else {
+                t!("challenge-locked", "only-factor", contact = support_contact(self.support))
+            };
             return Some(
                 view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any(),
             );
@@ -137,7 +143,7 @@ impl<'a> Challenge<'a> {
         if self.is_first_factor(choice) {
             return Some((banner, form).into_any());
         }
-        let title = factor.label().name;
+        let title = factor.account_label().name;
         let name = choice.name.clone().filter(|name| *name != title);
         let card = view! {
             <Card class="challenge">
@@ -152,12 +158,14 @@ impl<'a> Challenge<'a> {
     }
 
     fn link(&self, choice: &Choice) -> AnyView {
-        let label = self.factors.label(&choice.kind);
+        let factor = self.factors.get(&choice.kind);
+        let label = factor.map_or_else(|| self.factors.label(&choice.kind), FactorModule::account_label);
+        let icon = factor.map_or(IconName::Lock, FactorModule::icon);
         let is_locked = choice.next_attempt == NextAttempt::Never;
         let name = choice.name.clone().filter(|name| *name != label.name);
         let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
         let content = view! {
-            <Door state=FactorCardState::Closed />
+            <Icon name=icon />
             <span class="method-words">
                 <span class="method-name">{label.name}</span>
                 <span class="method-small">{detail}</span>

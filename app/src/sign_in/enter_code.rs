@@ -51,7 +51,7 @@ async fn load_page() -> UiResult {
 #[component]
 pub fn OtherBrowserPage(form: CodeForm) -> impl IntoView {
     view! {
-        <SingleColumn class="act">
+        <CardPage>
             <Heading title=t!("enter-code-heading") lede=t!("enter-code-intro") />
             <Card>
                 <p>{t!("enter-code-start-again")}</p>
@@ -59,6 +59,6 @@ pub fn OtherBrowserPage(form: CodeForm) -> impl IntoView {
                     <ButtonLink label=t!("enter-code-continue") href=form.path() kind=Kind::Outlined />
                 </div>
             </Card>
-        </SingleColumn>
+        </CardPage>
     }
 }

@@ -6,14 +6,14 @@ use super::enter_code::remember_return_address;
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
 use crate::factors::email::SendReceipt;
-use crate::factors::email::cards::{AddressCard, AddressForm, CodeEntryCard, SentCodeView};
+use crate::factors::email::cards::{AddressForm, CodeEntryCard, SentCodeView};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::i18n::{Message, support_contact};
 use crate::session::address_cookie;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 use crate::ui::refusals::sign_up_closed;
-use crate::ui::{Destination, ReturnAddress, return_application};
+use crate::ui::{Destination, ReturnAddress, ReturnApplication, return_application};
 use crate::users::SignedIn;
 use data_encoding::BASE64URL_NOPAD;
 use http::header;
@@ -48,38 +48,49 @@ async fn load_page() -> UiResult {
     if request.context.is_signed_in() {
         return Ok(Reply::redirect(next_page()));
     }
-    let step = load_step(&request, &sign_in).await?;
-    let application = return_application().map(|(name, _)| name);
-    Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
+    let flash = request.flash(PAGE).await?.unwrap_or_default();
+    let application = return_application();
+    if let Some(step) = load_later_step(&request, &sign_in, &flash).await? {
+        return Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }));
+    }
+    // Every day, this is all that somebody with a passkey loads.
+    let scripts = if flash.refusal().is_some() { SCRIPTS } else { &["security-key.js"] };
+    let is_blank = flash.echoed(field!(SendCode.address)).is_none() && flash.refusal().is_none();
+    let step = FirstStep {
+        flash: match login_hint().filter(|_| is_blank) {
+            Some(hint) => flash.with(field!(SendCode.address), hint),
+            None => flash,
+        },
+        application,
+        remembered: remembered_address(&request, &sign_in).await?,
+        can_sign_up: sign_in.is_sign_up_open(),
+        has_factors: request.state().await?.enrolled().any(is_second_factor),
+    };
+    Ok(Reply::page(t!("sign-in-title"), scripts, step.view(&request.app.origin, request.app.now())))
 }
 
-async fn load_step(request: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
-    let flash = request.flash(PAGE).await?.unwrap_or_default();
+/// Returns the step of a sign-in that has begun, if there is one.
+async fn load_later_step(
+    request: &RequestContext,
+    sign_in: &SignIn,
+    flash: &FlashMessage,
+) -> UiResult<Option<AnyView>> {
     let support = request.app.support.as_deref();
-    let now = request.app.now();
     if let Some(pending) = sign_in.pending(&request.context).await? {
         if pending.needs_recovery {
             let text = t!("recovery-ask-for-link", contact = support_contact(support));
-            return Ok(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any());
+            return Ok(Some(view! { <Heading title=t!("recovery-link-needed") /><SignInBlocked text /> }.into_any()));
         }
-        let mut challenge = Challenge::new(request, FLOW, &pending.choices, &flash);
+        let mut challenge = Challenge::new(request, FLOW, &pending.choices, flash);
         challenge.trust_days = sign_in.browser_trust_days();
-        return Ok(second_factor_step(&pending.address.to_string(), pending.verified_at, &challenge));
+        return Ok(Some(second_factor_step(&pending.address.to_string(), &challenge)));
     }
     let address = flash.echoed(field!(SendCode.address));
     if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
-        return Ok(no_account(address, support));
+        return Ok(Some(no_account(address, support)));
     }
-    if let (Some(code), None) = (sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?, address) {
-        return Ok(code_step(SentCodeView::new(&code, Some(&flash), now)));
-    }
-    let has_factors = request.state().await?.enrolled().any(is_second_factor);
-    let remembered = remembered_address(request, sign_in).await?;
-    let flash = match login_hint().filter(|_| address.is_none() && flash.refusal().is_none()) {
-        Some(hint) => flash.with(field!(SendCode.address), hint),
-        None => flash,
-    };
-    Ok(address_step(&flash, remembered, sign_in.is_sign_up_open(), has_factors, &request.app.origin, now))
+    let code = sign_in.email_codes.pending(&request.context, Purpose::SignIn).await?.filter(|_| address.is_none());
+    Ok(code.map(|code| code_step(SentCodeView::new(&code, Some(flash), request.app.now()))))
 }
 
 /// Returns the address that the application expects, if one has sent the browser here.
@@ -199,20 +210,17 @@ async fn verify_passkey(answer: Input) -> UiResult {
     }
 }
 
-/// Completes sign-in and redirects to the return address, or to the account page if there is an `outcome` to show.
+/// Completes sign-in and redirects to the return address. Somebody who has used a recovery code has probably lost a
+/// device, and is shown how to replace it first.
 async fn complete_sign_in(request: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
     let offers_passkey = signed_in.offers_passkey;
     request.session.sign_in(signed_in).await?;
-    if offers_passkey {
-        return Ok(Reply::redirect(Page::PasskeyOffer));
-    }
-    let next = next_page();
-    Ok(outcome.map_or_else(|| Reply::redirect(next), |outcome| Reply::done(outcome, Page::Account)))
-}
-
-/// Returns the page on which this tab continues once the user is signed in.
-pub fn next_page() -> Page {
-    ReturnAddress::current().map_or(Page::Account, |address| address.page())
+    Ok(match (outcome, next_page()) {
+        _ if offers_passkey => Reply::redirect(Page::PasskeyOffer),
+        (Some(outcome @ Outcome::RecoveryUsed), _) => Reply::done(outcome, Page::LostDevice),
+        (Some(outcome), Page::Account) => Reply::done(outcome, Page::Account),
+        (_, next) => Reply::redirect(next),
+    })
 }
 
 /// Answers a form from a tab that was left open while the user signed in elsewhere.
@@ -223,59 +231,94 @@ fn already_signed_in() -> Reply {
     }
 }
 
-/// `application` is the host or name of the application that redirected here, if any.
+/// The card around every step but the first. `application` is the one that redirected here, if any.
 #[component]
-pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
-    let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = host)}</p> });
-    view! { <SingleColumn class="sign-in">{application} {step}</SingleColumn> }
+pub fn SignInPage(application: Option<ReturnApplication>, step: AnyView) -> impl IntoView {
+    let application = application.map(|ReturnApplication { name, .. }| {
+        let text = t!("sign-in-to-open", name = &name);
+        view! { <p class="destination"><Monogram name />{text}</p> }
+    });
+    view! { <CardPage class="sign-in">{application} {step}</CardPage> }
 }
 
-/// Renders the email address step. `has_factors` is set if the anonymous session has second factors to carry over.
-pub fn address_step(
-    flash: &FlashMessage,
-    remembered: Option<String>,
-    can_sign_up: bool,
-    has_factors: bool,
-    origin: &str,
-    now: Timestamp,
-) -> AnyView {
-    let mut form = AddressForm::new(Some(flash), now, &SignInWording);
-    let mut forget = None;
-    if let Some(address) = remembered.filter(|_| form.value.is_empty() && !form.is_invalid) {
-        form.value = address;
-        forget = Some(not_you(t!("sign-in-forget-address")));
-    }
-    let note = match flash.outcome() {
-        Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
-        Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
-        Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
-        _ => form.note.clone(),
-    };
-    let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
-    let save = (can_sign_up && has_factors).then(|| {
-        view! {
-            <Note note=NoteView::info(message!("sign-in-not-saved")) />
-            <div class="actions">
+/// The view model of the card that offers a passkey and asks for an email address.
+pub struct FirstStep {
+    pub flash: FlashMessage,
+    /// The application that redirected here.
+    pub application: Option<ReturnApplication>,
+    /// The address with which this browser last signed in.
+    pub remembered: Option<String>,
+    pub can_sign_up: bool,
+    /// Whether the visitor has set up second factors in the walkthrough.
+    pub has_factors: bool,
+}
+
+impl FirstStep {
+    pub fn view(self, origin: &str, now: Timestamp) -> AnyView {
+        let heading = self.heading();
+        let Self { flash, remembered, can_sign_up, has_factors, .. } = self;
+        let AddressForm { value, note, is_invalid } = AddressForm::new(Some(&flash), now, &SignInWording);
+        let remembered = remembered.filter(|_| value.is_empty() && !is_invalid);
+        let forget = remembered.is_some().then(not_you);
+        let value = remembered.unwrap_or(value);
+        let note = match flash.outcome() {
+            Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
+            Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
+            Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
+            _ => note,
+        };
+        let passkey = passkey_form(note, flash.echoed(REMOVED_PASSKEY), VerifyPasskey::PATH, origin);
+        let save = (can_sign_up && has_factors).then(|| {
+            view! {
+                <Note note=NoteView::info(message!("sign-in-not-saved")) />
                 <ButtonLink label=t!("save-account-heading") href=Page::SaveSession.path() kind=Kind::Outlined />
-            </div>
+            }
+        });
+        view! {
+            <CardPage class="sign-in">
+                {heading}
+                {passkey.note}
+                {save}
+                {passkey.form}
+                <p class="or">{t!("sign-in-or")}</p>
+                <PostForm once=true action=SendCode::PATH>
+                    <TextField
+                        label=t!("email-code-address")
+                        name=field!(SendCode.address)
+                        value
+                        kind="email"
+                        autocomplete="username webauthn"
+                        refused=is_invalid
+                    >
+                        <Submit label=t!("sign-in-send") kind=Kind::Outlined />
+                    </TextField>
+                </PostForm>
+                <noscript><p class="footnote">{t!("sign-in-no-scripts")}</p></noscript>
+                <div class="links">
+                    {forget}
+                    <ButtonLink label=t!("sign-in-help") href=Page::Help.path() kind=Kind::Quiet />
+                </div>
+            </CardPage>
         }
-    });
-    view! {
-        {steps(None)}
-        <Heading title=t!("sign-in-heading") lede=t!("sign-in-intro") />
-        {passkey.note}
-        {save}
-        <AddressCard send=SendCode::PATH form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
-        {forget}
-        {passkey.form}
-        {can_sign_up.then(|| view! { <p class="quiet">{t!("sign-in-creates-account")}</p> })}
+        .into_any()
     }
-    .into_any()
+
+    fn heading(&self) -> AnyView {
+        let Some(ReturnApplication { name, host, .. }) = self.application.clone() else {
+            let title = if self.can_sign_up { t!("sign-in-heading", "or-sign-up") } else { t!("sign-in-heading") };
+            return view! { <Heading title /> }.into_any();
+        };
+        let title = t!("sign-in-heading", "application", name = &name);
+        let heading = match host.filter(|host| *host != name) {
+            Some(lede) => view! { <Heading title lede /> }.into_any(),
+            None => view! { <Heading title /> }.into_any(),
+        };
+        view! { <Monogram name />{heading} }.into_any()
+    }
 }
 
 pub fn code_step(sent: SentCodeView) -> AnyView {
     view! {
-        {steps(None)}
         <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
         {sent.note.clone().map(|note| view! { <Note note /> })}
         <CodeEntryCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
@@ -283,24 +326,17 @@ pub fn code_step(sent: SentCodeView) -> AnyView {
     .into_any()
 }
 
-pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge: &Challenge<'_>) -> AnyView {
+pub fn second_factor_step(address: &str, challenge: &Challenge<'_>) -> AnyView {
     view! {
-        {steps(Some(email_verified_at))}
         <Heading title=t!("sign-in-second-heading") lede=t!("sign-in-second-intro", address = address) />
         {challenge.view()}
-        {not_you(t!("sign-in-start-over"))}
+        <div class="links">{not_you()}</div>
     }
     .into_any()
 }
 
-fn not_you(label: String) -> AnyView {
-    view! {
-        <div class="exit">
-            <span class="quiet">{t!("sign-in-not-you")}</span>
-            <ButtonForm action=Cancel::PATH label kind=Kind::Quiet />
-        </div>
-    }
-    .into_any()
+fn not_you() -> AnyView {
+    view! { <ButtonForm action=Cancel::PATH label=t!("sign-in-not-you") kind=Kind::Quiet /> }.into_any()
 }
 
 /// The email code was correct, but the address has no account and sign-up is closed.
@@ -320,31 +356,6 @@ fn SignInBlocked(text: String) -> impl IntoView {
             <ButtonForm action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
         </Card>
     }
-}
-
-/// Renders both steps from the start, so that the page does not reveal whether an account has a second factor before
-/// the email code was accepted.
-fn steps(email_verified_at: Option<Timestamp>) -> AnyView {
-    use FactorCardState::{Closed, Next, Passed};
-    let step = |name: String, state: FactorCardState| {
-        let status = match state {
-            Closed => t!("sign-in-step-if-any"),
-            Next => t!("sign-in-step-now"),
-            Passed(_) => t!("sign-in-step-done"),
-        };
-        view! {
-            <li class="step" aria-current=(state == Next).then_some("step")>
-                <Door state />
-                <span class="step-words">
-                    <span class="step-name">{name}</span>
-                    <span class="step-small">{status}</span>
-                </span>
-            </li>
-        }
-    };
-    let (first, second) = email_verified_at.map_or((Next, Closed), |at| (Passed(at), Next));
-    let steps = [step(t!("sign-in-first-step"), first), step(t!("sign-in-second-step"), second)];
-    view! { <ol class="step-doors" aria-label=t!("sign-in-steps")>{steps}</ol> }.into_any()
 }
 
 struct SignInWording;

@@ -12,10 +12,10 @@ async fn load_page() -> UiResult {
     let ticket = query("ticket").unwrap_or_default();
     let content = match expect_context::<SignIn>().read_recovery_link(&ticket).await {
         Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),
-        Err(UseCaseError::Refused(_)) => view! { <InvalidLink support=site().support.clone() /> }.into_any(),
+        Err(UseCaseError::Refused(_)) => view! { <InvalidLink /> }.into_any(),
         Err(error) => return Err(error.into()),
     };
-    Ok(Reply::page(t!("recovery-title"), &[], view! { <SingleColumn class="act">{content}</SingleColumn> }))
+    Ok(Reply::page(t!("recovery-title"), &[], view! { <CardPage>{content}</CardPage> }))
 }
 
 /// Sends the email code in a new session, and continues on the sign-in page.
@@ -45,9 +45,8 @@ fn ValidLink(address: String, ticket: String) -> impl IntoView {
 }
 
 #[component]
-fn InvalidLink(support: Option<String>) -> impl IntoView {
+fn InvalidLink() -> impl IntoView {
     view! {
-        <Heading title=t!("report-expired") lede=t!("recovery-link-invalid") />
-        {support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> })}
+        <Heading title=t!("report-expired") lede=t!("recovery-link-invalid", contact = contact()) />
     }
 }

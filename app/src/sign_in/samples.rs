@@ -4,16 +4,16 @@ use std::time::Duration;
 
 use super::challenge::{Challenge, Flow};
 use super::enter_code::OtherBrowserPage;
-use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
-use super::passkey_offer::PasskeyOfferPage;
+use super::help::HelpPage;
+use super::page::{self, FirstStep, SignInPage, code_step, no_account, second_factor_step};
 use super::session::SignOutPage;
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::email::CodeForm;
 use crate::factors::email::EmailCode;
 use crate::factors::email::cards::SentCodeView;
-use crate::ui::RefusedForm;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::ui::{RefusedForm, ReturnApplication};
 use crate::users::{Choice, Delivery, SentCode};
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyResponseError, NextAttempt, Refusal, SendLimit};
@@ -29,20 +29,18 @@ pub fn samples(samples: &mut Samples) {
     first_steps(samples);
     second_steps(samples);
     step_ups(samples);
-    for (name, flash) in [
-        ("passkey-offer", FlashMessage::default()),
-        ("passkey-offer-late", Refusal::BadRegistration(KeyResponseError::NoCeremony).into()),
-    ] {
-        let page = || view! { <PasskeyOfferPage flash next=Page::Account origin=ORIGIN.to_owned() now=at() /> };
-        samples.add(name, Page::PasskeyOffer, page);
-    }
+    samples.add("sign-in-help", Page::Help, || view! { <HelpPage contact="it@example.org".to_owned() /> });
     samples.add("enter-code", Page::EnterCode, || view! { <OtherBrowserPage form=CodeForm::SignIn /> });
     samples.add("sign-out", Page::SignOut, || view! { <SignOutPage address=Some(ADDRESS.to_owned()) /> });
     samples.add("sign-out-done", Page::SignOut, || view! { <SignOutPage address=None /> });
 }
 
+fn wiki() -> ReturnApplication {
+    ReturnApplication { name: "Wiki".to_owned(), host: Some("wiki.example.org".to_owned()), page: Page::Gate }
+}
+
 fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {
-    let application = (name == "ask").then(|| "wiki.example.org".to_owned());
+    let application = (name == "sent").then(wiki);
     samples.add(format!("sign-in-{name}"), Page::SignIn, || view! { <SignInPage application step=step() /> });
 }
 
@@ -68,7 +66,9 @@ fn first_steps(samples: &mut Samples) {
         ("busy", echoed("", Refusal::AddressTaken), true),
     ] {
         let remembered = (name == "ask-remembered").then(|| ADDRESS.to_owned());
-        add(samples, name, || address_step(&flash, remembered, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
+        let application = (name == "ask").then(wiki);
+        let step = FirstStep { flash, application, remembered, can_sign_up, has_factors: name == "ask-unsaved" };
+        samples.add(format!("sign-in-{name}"), Page::SignIn, || step.view(ORIGIN, at()));
     }
     let resent =
         SentCodeView { attempts_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
@@ -118,7 +118,7 @@ fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
         support: SUPPORT.filter(|_| !choices.is_empty()),
         now: at(),
     };
-    if is_sign_in { second_factor_step(ADDRESS, at(), &challenge) } else { challenge.view() }
+    if is_sign_in { second_factor_step(ADDRESS, &challenge) } else { challenge.view() }
 }
 
 fn second_steps(samples: &mut Samples) {

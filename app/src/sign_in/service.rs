@@ -7,12 +7,12 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::session::Notes;
-use crate::users::records::RecoveryTicket;
+use crate::users::records::{InvitationTicket, RecoveryTicket};
 use crate::users::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
     Recipient, SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest,
-    accept_invitation, address_factor, address_of, has_address, is_upheld, log_result, restored_address,
-    session_origin, tables,
+    accept_invitation, address_factor, address_of, check_invitation_link, has_address, inviter_name, is_upheld,
+    log_result, restored_address, session_origin, tables,
 };
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction, UseCaseError};
@@ -45,18 +45,35 @@ pub struct PendingSignInState {
     pub needs_recovery: bool,
 }
 
-/// A sign-in to an existing account whose email code was right.
+/// What the link in an invitation offers.
+pub struct InvitationOffer {
+    pub address: EmailAddress,
+    pub display_name: Option<String>,
+    /// The inviter's name or address. `None` for the command line.
+    pub inviter: Option<String>,
+    pub expires_at: Timestamp,
+    pub(crate) user: User,
+}
+
+/// How a sign-in without a second factor has proved the mailbox.
+enum MailboxProof {
+    Code,
+    CodeAndRecoveryLink(RecoveryTicket),
+    InvitationLink(InvitationTicket),
+}
+
+/// A sign-in to an existing account that has proved its mailbox.
 struct EmailSignIn<'a> {
     /// The context after the sign-in.
     context: &'a SessionContext,
     address: &'a EmailAddress,
-    /// The account's `sign_in_epoch` when the code was verified.
+    /// The account's `sign_in_epoch` when the mailbox was proved.
     epoch: u64,
     device: SignInDevice,
-    link: Option<RecoveryTicket>,
+    proof: MailboxProof,
 }
 
-/// Handles sign-in, step-up and recovery links.
+/// Handles sign-in, step-up, recovery links and the links in invitations.
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
@@ -144,20 +161,34 @@ impl SignIn {
         if found.user.is_disabled() {
             return Err(Refusal::AccountDisabled.into());
         }
-        let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let link = self.presented_recovery_link(context, &found).await?;
         if assurance::requires_second_factor(&found.user)
             && link.is_none()
             && !self.trusts_browser(&found.user, context, now)
         {
+            let epoch = found.user.sign_in_epoch().unwrap_or_default();
             let expires_at = context.session.expires_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 Some(PendingSignIn { user: found.id, address, proved_at: now, epoch, expires_at, restores: None });
             return Ok(SignInOutcome::SecondFactorRequired(Session { pending, ..context.session.clone() }));
         }
+        let proof = link.map_or(MailboxProof::Code, MailboxProof::CodeAndRecoveryLink);
+        self.sign_in_by_mailbox(context, &found, address, proof, now).await.map(SignInOutcome::SignedIn)
+    }
+
+    /// Completes a sign-in that needs no second factor.
+    async fn sign_in_by_mailbox(
+        &self,
+        context: &SessionContext,
+        found: &FoundAccount,
+        address: EmailAddress,
+        proof: MailboxProof,
+        now: Timestamp,
+    ) -> Result<SignedIn> {
+        let epoch = found.user.sign_in_epoch().unwrap_or_default();
         let signed_in_context = self.users.account_context(context, found.id, now);
         let device = self.users.new_device(found.id, &found.user, &context.browser).await?;
-        let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, link };
+        let attempt = EmailSignIn { context: &signed_in_context, address: &address, epoch, device, proof };
         let mut tx = self.backend.begin();
         let is_new = loop {
             let mut edit = self.users.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
@@ -168,7 +199,7 @@ impl SignIn {
             }
         };
         let signed_in = self.users.complete_sign_in(context, &signed_in_context, device, now).await;
-        Ok(SignInOutcome::SignedIn(SignedIn { address: Some(address), is_new, ..signed_in }))
+        Ok(SignedIn { address: Some(address), is_new, ..signed_in })
     }
 
     /// Opens the session of a sign-in that needs no second factor. Returns whether it is the account's first.
@@ -180,9 +211,13 @@ impl SignIn {
     ) -> Result<bool> {
         let context = attempt.context;
         let device = attempt.device.handle;
-        let is_recovery = match &attempt.link {
-            Some(ticket) => is_valid_link(tx, ticket, user).await?,
-            None => false,
+        let is_recovery = match &attempt.proof {
+            MailboxProof::Code => false,
+            MailboxProof::CodeAndRecoveryLink(ticket) => is_valid_link(tx, ticket, user).await?,
+            MailboxProof::InvitationLink(ticket) => {
+                check_invitation_link(tx, ticket, user).await?;
+                false
+            }
         };
         let is_remembered = assurance::requires_second_factor(user) && !is_recovery;
         let origin = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(context, device) });
@@ -202,11 +237,14 @@ impl SignIn {
             assurance::redeem_recovery_link(user, tx.now);
         }
         self.users.open_session(user, context, &new_session, effects)?;
-        if is_first || is_recovery {
+        if is_first {
+            // The invitation has announced the account, and every browser is new to it.
+            effects.notifications.clear();
+            effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
+        } else if is_recovery {
             // Replaces the notification about a new browser.
             effects.notifications.clear();
-            let change = if is_first { AccountChange::Created } else { AccountChange::RecoveryLinkRedeemed };
-            effects.record(user, context, &EMAIL, &change)?;
+            effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed)?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
         }
@@ -390,6 +428,55 @@ impl SignIn {
     /// Returns whether anybody can create an account by signing in.
     pub(super) fn is_sign_up_open(&self) -> bool {
         matches!(self.backend.settings.sign_up, SignUp::Open)
+    }
+
+    /// Returns what the link in an invitation offers, without using it up. `text` is the link's `ticket` parameter.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::LinkUsed`] if the account has signed in since, and [`Refusal::LinkExpired`] if the link is malformed,
+    /// replaced or expired, or its invitation was revoked.
+    pub async fn read_invitation(&self, text: &str) -> Result<InvitationOffer> {
+        let (ticket, user) = self.load_invited(text).await?;
+        let mut tx = self.backend.begin();
+        let invitation = check_invitation_link(&mut tx, &ticket, &user).await?;
+        Ok(InvitationOffer {
+            address: address_of(&user)?.ok_or(Refusal::LinkExpired)?,
+            display_name: user.account.as_ref().and_then(|account| account.display_name.clone()),
+            inviter: inviter_name(&mut tx, invitation).await?,
+            expires_at: invitation.expires_at,
+            user,
+        })
+    }
+
+    /// Signs an invited person in with the link in their invitation, which stands in for the first email code. One
+    /// commit uses the link up and opens the session. `context` must not be signed in.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read_invitation`].
+    pub async fn accept_invitation(&self, context: &SessionContext, text: &str) -> Result<SignedIn> {
+        let outcome = async {
+            let (ticket, user) = self.load_invited(text).await?;
+            let address = address_of(&user)?.ok_or(Refusal::LinkExpired)?;
+            let found = FoundAccount { id: ticket.user, user };
+            let proof = MailboxProof::InvitationLink(ticket);
+            self.sign_in_by_mailbox(context, &found, address, proof, self.backend.now()).await
+        };
+        log_result(context, &EMAIL, AuthEvent::Verified, outcome.await)
+    }
+
+    /// Returns whether the link in an invitation belongs to the account that `context` is signed in to.
+    pub(crate) fn is_own_invitation(&self, context: &SessionContext, text: &str) -> bool {
+        let ticket = self.backend.open_link(&tables::invitation_ticket(), text);
+        context.is_signed_in() && ticket.is_some_and(|ticket| ticket.user == context.session.user)
+    }
+
+    /// Decrypts the link in an invitation and loads its user, which is empty if the account was deleted.
+    async fn load_invited(&self, text: &str) -> Result<(InvitationTicket, User)> {
+        let ticket = self.backend.open_link(&tables::invitation_ticket(), text).ok_or(Refusal::LinkExpired)?;
+        let user = self.repository.load_or_default(ticket.user, self.backend.now()).await?;
+        Ok((ticket, user))
     }
 
     /// Validates a recovery link and returns the account's email address.

@@ -52,7 +52,7 @@ pub fn SignOutPage(
         }
         .into_any()
     };
-    view! { <SingleColumn class="act">{content}</SingleColumn> }
+    view! { <CardPage>{content}</CardPage> }
 }
 
 /// Starts a new session for a browser with a stale session cookie.

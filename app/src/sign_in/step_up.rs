@@ -5,7 +5,7 @@ use super::service::SignIn;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
-use crate::ui::{PendingStepUp, RefusedForm, return_application};
+use crate::ui::{PendingStepUp, RefusedForm, ReturnAddress, ReturnApplication, return_application};
 use crate::users::SessionState;
 use postern_core::factor::{email_code, security_key};
 use postern_core::metrics;
@@ -34,12 +34,15 @@ async fn load_page() -> UiResult {
         pending.map(|pending| (Some(pending.form), pending.accepted_kinds, pending.is_confirmed)).unwrap_or_default();
     // Tabs share the form. If another tab has used or replaced it, the application's page decides again what this tab
     // needs.
-    if let Some((name, page)) = return_application()
+    if let Some(ReturnApplication { name, page, .. }) = return_application()
         && form.as_ref().is_none_or(|form| form.page.opens_application() && form.echoed("host") != Some(name.as_str()))
     {
         return Ok(Reply::redirect(page));
     }
-    let back = form.as_ref().map(|form| form.page).filter(|page| !page.opens_application()).unwrap_or(Page::Account);
+    // An enrolment is cancelled to where it began.
+    let origin = ReturnAddress::current().map(|address| address.page());
+    let mut pages = origin.into_iter().chain(form.as_ref().map(|form| form.page));
+    let back = pages.find(|page| !page.opens_application()).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
             confirmed_step(form)
@@ -105,7 +108,7 @@ async fn resume(request: &RequestContext) -> Reply {
 
 fn continue_without_form() -> Reply {
     match return_application() {
-        Some((_, page)) => Reply::redirect(page),
+        Some(application) => Reply::redirect(application.page),
         None => Reply::done(Outcome::SteppedUp, Page::Account),
     }
 }
@@ -113,10 +116,11 @@ fn continue_without_form() -> Reply {
 #[component]
 pub fn StepUpPage(back: Page, step: AnyView) -> impl IntoView {
     view! {
-        <SingleColumn class="step-up">
+        <CardPage class="step-up">
+            <Emblem icon=IconName::ShieldCheck />
             {step}
-            <p class="exit"><a href=back.path()>{t!("step-up-back")}</a></p>
-        </SingleColumn>
+            <p class="links"><a class=Kind::Quiet.class() href=back.path()>{t!("step-up-back")}</a></p>
+        </CardPage>
     }
 }
 

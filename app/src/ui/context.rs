@@ -7,7 +7,7 @@ use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
 use super::browser_nonce::NonceCookie;
-use super::components::{PageToken, ShowsRefusal};
+use super::components::{PageToken, ShowsCard, ShowsRefusal};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::return_address::ReturnAddress;
@@ -15,6 +15,7 @@ use super::site::Site;
 use crate::session::{ActiveSession, CurrentSession};
 use crate::users::SessionState;
 use postern_core::engine::{InternalError, Result};
+use postern_core::metrics;
 use postern_core::model::SessionContext;
 
 /// The key of the session's flash message.
@@ -76,13 +77,21 @@ impl RequestContext {
         }
     }
 
+    /// Returns the name of the person who is signed in, or else their address.
+    pub(super) fn person(&self) -> Option<String> {
+        let state = self.loaded.as_ref()?;
+        let address = || state.address().ok().flatten().map(|address| address.to_string());
+        Some(state.account()?.display_name.clone().or_else(address).unwrap_or_default())
+    }
+
     /// Returns whether the account has an administrative role.
     pub(super) fn has_role(&self) -> bool {
         self.loaded.as_ref().is_some_and(|state| state.user().role().is_some())
     }
 
-    /// Sets the flash message for `page`. It lasts until the next form submission, up to two minutes, so it survives a
-    /// double click, reload or language switch. In an account, only this browser sees a message that carries values.
+    /// Sets the flash message for `page`. A success is shown once. Errors and a form's values last until the next form
+    /// submission, up to two minutes, so they survive a reload or language switch. In an account, only this browser
+    /// sees a message that carries values.
     pub(crate) async fn set_flash(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         let is_private = self.context.is_signed_in() && message.has_values();
         let mut message = message.clone();
@@ -90,11 +99,21 @@ impl RequestContext {
         self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
-    /// Returns the flash message for a page.
+    /// Returns the flash message for a page, and removes it if it reports a success.
     pub(crate) async fn flash(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.context, FLASH_KEY).await?;
         let message = found.filter(|(target, _)| *target == page).map(|(_, message)| message);
-        Ok(message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https())))
+        let message =
+            message.filter(|it| it.nonce.is_none() || it.nonce == NonceCookie::Flash.read(self.app.is_https()));
+        if let Some(success) = message.as_ref().filter(|message| message.is_success()) {
+            let removed = match success.form_values() {
+                Some(values) => self.app.notes.put_with_ttl(&self.context, FLASH_KEY, &(page, values), FLASH_TTL).await,
+                None => self.clear_flash().await,
+            };
+            // Pages can still be read while the store refuses writes.
+            metrics::best_effort("message", removed);
+        }
+        Ok(message)
     }
 
     /// Returns a random value that only this browser gets.
@@ -138,6 +157,7 @@ impl RequestContext {
 pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
+    provide_context(ShowsCard::default());
     provide_context(site.clone());
     if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
         address.set_current();

@@ -31,8 +31,18 @@ pub struct PendingAuthorization {
 impl PendingAuthorization {
     /// Returns the request's `login_hint`, if it is an address.
     pub fn login_hint(&self) -> Option<EmailAddress> {
-        let (_, hint) = url::form_urlencoded::parse(self.query.as_bytes()).find(|(name, _)| name == "login_hint")?;
-        hint.parse().ok()
+        self.parameter("login_hint")?.parse().ok()
+    }
+
+    /// Returns the host of the redirect URI, if that is an HTTPS URL.
+    pub(super) fn host(&self) -> Option<String> {
+        let uri = url::Url::parse(&self.parameter("redirect_uri")?).ok().filter(|uri| uri.scheme() == "https")?;
+        uri.host_str().map(str::to_owned)
+    }
+
+    fn parameter(&self, name: &str) -> Option<String> {
+        let (_, value) = url::form_urlencoded::parse(self.query.as_bytes()).find(|(key, _)| key == name)?;
+        Some(value.into_owned())
     }
 }
 
@@ -48,4 +58,7 @@ pub struct ApplicationRequest {
     pub form_action: Option<String>,
     /// Login CSRF nonce. Set only for cross-domain sign-in, which uses a one-time code.
     pub nonce: Option<String>,
+    /// The name of the application, if it is a stored one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
 }

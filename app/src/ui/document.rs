@@ -7,14 +7,14 @@ use http::request::Parts;
 use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, with_context};
 use leptos::tachys::html::InertElement;
 
-use super::components::{Link, ShowsRefusal};
+use super::components::{IconName, Link, ShowsCard, ShowsRefusal, initials};
 use super::context::{RequestContext, provide_request};
 use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, return_application, with_return_address};
 use super::site::{Assets, Script, Site, site};
 use crate::i18n;
 use postern_core::model::Language;
-use postern_core::rules::features::{Availability, Features};
+use postern_core::rules::features::Features;
 
 /// The markup before the content of a page.
 #[derive(Template)]
@@ -24,12 +24,17 @@ pub(super) struct Document<'a> {
     pub origin: &'a str,
     pub assets: &'a Assets,
     pub is_demo: bool,
-    pub features: Features,
-    pub walkthrough: Page,
-    /// Whether the account has an administrative role.
-    pub has_role: bool,
-    /// `None` on pages without a session.
-    pub is_signed_in: Option<bool>,
+    pub support: Option<&'a str>,
+    /// The optional features that this person may use.
+    pub tools: Vec<Link>,
+    /// Whether visitors find the tools in the header. An organisation's portal has them in the footer.
+    pub lists_tools_in_header: bool,
+    /// The admin console, in the demo, and for an account with a role.
+    pub console: Option<Page>,
+    /// A page without a session cannot tell whether somebody is signed in.
+    pub has_session: bool,
+    /// The name or address of whoever is signed in.
+    pub person: Option<String>,
     /// The current path, used to highlight its navigation link.
     pub here: &'a str,
     pub title: &'a str,
@@ -39,15 +44,51 @@ pub(super) struct Document<'a> {
 /// The markup after the content of a page.
 #[derive(Template)]
 #[template(path = "document_end.html")]
-struct DocumentEnd;
+struct DocumentEnd<'a> {
+    document: &'a Document<'a>,
+}
+
+/// What surrounds the content of a page. Each frame has its own stylesheet (`style/order`).
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Frame {
+    /// The organisation's name above one card, without navigation.
+    Card,
+    /// The header for visitors.
+    Site,
+    /// The top bar of somebody who is signed in.
+    Employee,
+}
 
 impl Document<'_> {
-    /// Returns the view of the whole document. The title depends on what the components of `content` have shown.
+    /// Returns the view of the whole document. Its title and frame depend on the components in `content`.
     pub(super) fn around(&self, content: AnyView) -> AnyView {
         // Writing to a string cannot fail.
         let start = InertElement::new(self.render().unwrap_or_default());
-        let end = InertElement::new(DocumentEnd.render().unwrap_or_default());
+        let end = InertElement::new(DocumentEnd { document: self }.render().unwrap_or_default());
         (start, content, end).into_any()
+    }
+
+    fn frame(&self) -> Frame {
+        if use_context().is_some_and(|ShowsCard(flag)| flag.load(Ordering::Relaxed)) {
+            Frame::Card
+        } else if self.person.is_some() {
+            Frame::Employee
+        } else {
+            Frame::Site
+        }
+    }
+
+    fn stylesheet(&self) -> &str {
+        match self.frame() {
+            Frame::Card => &self.assets.card_stylesheet,
+            Frame::Site => &self.assets.site_stylesheet,
+            Frame::Employee => &self.assets.employee_stylesheet,
+        }
+    }
+
+    /// Returns the page to which the logo links.
+    fn home(&self) -> Page {
+        if self.person.is_some() && !self.lists_tools_in_header { Page::Account } else { Page::Overview }
     }
 
     fn full_title(&self) -> String {
@@ -66,32 +107,29 @@ impl Document<'_> {
         t!("layout-home", portal = self.portal)
     }
 
-    /// Returns the links to the features that this person may use.
+    /// Returns the links of the main navigation.
     fn nav(&self) -> Vec<Link> {
-        let is_usable = |availability: Availability| availability.check(self.is_signed_in == Some(true)).is_ok();
-        let links = [
-            (is_usable(self.features.walkthrough), t!("layout-walkthrough"), self.walkthrough),
-            (is_usable(self.features.vault), t!("layout-vault"), Page::Vault),
-            (is_usable(self.features.quorum), t!("layout-quorum"), Page::Quorum),
-            (is_usable(self.features.clients), t!("layout-api"), Page::Clients),
-            (self.has_role || self.is_demo, t!("layout-admin"), Page::Admin),
-        ];
-        let shown = links.into_iter().filter(|(is_shown, ..)| *is_shown);
-        shown.map(|(_, label, page)| Link { label, path: page.path() }).collect()
+        let link = |label: String, page: Page| Link { label, path: page.path() };
+        let mut links = match self.frame() {
+            Frame::Employee => vec![
+                link(t!("layout-applications"), Page::Account),
+                link(t!("layout-security"), Page::Security),
+                link(t!("layout-activity"), Page::Activity),
+            ],
+            Frame::Site if self.lists_tools_in_header => self.tools.clone(),
+            Frame::Site | Frame::Card => Vec::new(),
+        };
+        links.extend(self.console.map(|page| link(t!("layout-admin"), page)));
+        links
     }
 
-    /// Returns `None` on pages without a session, which cannot tell whether "Account" or "Sign in" applies.
-    fn account_link(&self) -> Option<Link> {
-        Some(if self.is_signed_in? {
-            Link { label: t!("layout-account"), path: Page::Account.path() }
-        } else {
-            Link { label: t!("layout-sign-in"), path: Page::SignIn.path() }
-        })
+    fn initials(name: &str) -> String {
+        initials(name)
     }
 
-    /// Returns the URL of a link in the header. "Sign in" keeps the return address, because it is on the way.
-    fn href(link: &Link) -> String {
-        if link.path == Page::SignIn.path() { with_return_address(link.path) } else { link.path.to_owned() }
+    /// Returns the URL of the link "Sign in". It keeps the return address, because it is on the way.
+    fn sign_in_url() -> String {
+        with_return_address(Page::SignIn.path())
     }
 
     /// Returns raw HTML, which is safe because it contains only translations and constant paths.
@@ -100,6 +138,18 @@ impl Document<'_> {
         let authenticator = format!(r#"<a href="{}">{}</a>"#, Page::Phone, t!("layout-demo-text", "authenticator"));
         t!("layout-demo-text", outbox = outbox, authenticator = authenticator)
     }
+}
+
+/// Returns the links to the optional features that a visitor, or somebody who is signed in, may use.
+pub(crate) fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -> Vec<Link> {
+    let tools = [
+        (features.walkthrough, t!("layout-walkthrough"), walkthrough),
+        (features.vault, t!("layout-vault"), Page::Vault),
+        (features.quorum, t!("layout-quorum"), Page::Quorum),
+        (features.clients, t!("layout-api"), Page::Clients),
+    ];
+    let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
+    usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()
 }
 
 /// Renders a view without the markers that hydration needs between text nodes. Escaped text cannot contain them.
@@ -128,16 +178,20 @@ pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> 
 }
 
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
-    let fragment_script = return_application().filter(|(_, page)| *page == Page::Gate).map(|_| FRAGMENT_SCRIPT);
+    let fragment_script = return_application().filter(|it| it.page == Page::Gate).map(|_| FRAGMENT_SCRIPT);
+    let person = with_context(RequestContext::person).flatten();
+    let has_role = with_context(RequestContext::has_role).unwrap_or_default();
     let document = Document {
         portal: site.name(),
         origin: &site.origin,
         assets: &site.assets,
         is_demo: site.demo,
-        features: site.features(),
-        walkthrough: site.walkthrough(),
-        has_role: with_context(RequestContext::has_role).unwrap_or_default(),
-        is_signed_in: with_context(|request: &RequestContext| request.context.is_signed_in()),
+        support: site.support.as_deref(),
+        tools: tools(site.features(), site.walkthrough(), person.is_some()),
+        lists_tools_in_header: site.walkthrough_is_home,
+        console: (has_role || site.demo).then_some(Page::Admin),
+        has_session: with_context(|_: &RequestContext| ()).is_some(),
+        person,
         here,
         title,
         scripts: scripts.iter().copied().chain(fragment_script).filter_map(|name| site.assets.script(name)).collect(),

@@ -3,7 +3,7 @@
 use http::{StatusCode, header};
 use leptos::prelude::*;
 
-use super::components::{ButtonForm, ButtonLink, Door, FactorCardState, SingleColumn, embed};
+use super::components::{ButtonForm, ButtonLink, CardPage, Emblem, Heading, IconName, embed};
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
@@ -73,6 +73,13 @@ impl ErrorPage {
         }
     }
 
+    const fn icon(&self) -> IconName {
+        match self {
+            Self::SessionExpired | Self::SignedOut | Self::Ended => IconName::Lock,
+            _ => IconName::Alert,
+        }
+    }
+
     const fn wait_secs(&self) -> Option<u64> {
         match self {
             Self::RateLimited { wait_secs } | Self::Unavailable { wait_secs } | Self::Overloaded { wait_secs } => {
@@ -100,6 +107,7 @@ impl ErrorPage {
     }
 
     pub(super) fn view(&self, target: &str, support: Option<&str>, timeouts: SessionTimeouts) -> AnyView {
+        let icon = self.icon();
         let Message { title, text } = self.explanation(timeouts);
         let detail = if let Self::InternalError { reference } = self {
             let reference = view! { <code class="reference">{reference.clone()}</code> };
@@ -107,17 +115,16 @@ impl ErrorPage {
         } else {
             self.wait_secs().map(|secs| t!("error-wait", duration = time::duration(secs)).into_any())
         };
-        let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
+        let support = support.map(|contact| view! { <p class="footnote">{t!("error-support", contact = contact)}</p> });
         let button = self.button(target);
         view! {
-            <SingleColumn class="message">
-                <Door state=FactorCardState::Closed />
-                <h1>{title}</h1>
-                <p class="lede">{text}</p>
-                {detail.map(|detail| view! { <p>{detail}</p> })}
+            <CardPage>
+                <Emblem icon />
+                <Heading title lede=text />
+                {detail.map(|detail| view! { <p class="footnote">{detail}</p> })}
                 {button}
                 {support}
-            </SingleColumn>
+            </CardPage>
         }
         .into_any()
     }
@@ -132,12 +139,12 @@ impl ErrorPage {
             Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
                 link(t!("error-try-again"), target)
             }
-            // Recovery codes cannot be shown again, but the account page can create new ones.
+            // Recovery codes cannot be shown again, but the security page can create new ones.
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
-                link(t!("account-renew"), &format!("{}#codes", Page::Account))
+                link(t!("account-renew"), &format!("{}#codes", Page::Security))
             }
             _ => match return_application() {
-                Some((name, page)) => link(t!("gate-open", host = name), page.path()),
+                Some(application) => link(t!("gate-open", host = application.name), application.page.path()),
                 None => link(t!("error-home"), Page::Overview.path()),
             },
         }

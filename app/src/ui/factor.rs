@@ -6,7 +6,7 @@ use std::sync::Arc;
 use leptos::prelude::{AnyView, expect_context};
 
 pub use super::components::FactorLabel;
-use super::components::NoteView;
+use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
@@ -19,12 +19,21 @@ use postern_core::rules::features::Availability;
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
 
-    /// Returns the texts with which this kind is offered to an account that is choosing a factor to add.
-    fn enrolment_label(&self) -> FactorLabel {
+    /// Returns the texts with which an account is asked for this kind, or is offered it.
+    fn account_label(&self) -> FactorLabel {
         self.label()
     }
 
-    /// Returns this factor kind's enrolment and verification page, if any.
+    fn icon(&self) -> IconName {
+        IconName::Lock
+    }
+
+    /// Returns the form action with which an account begins to add this kind. Without one, it uses [`Self::page`].
+    fn add_action(&self) -> Option<String> {
+        None
+    }
+
+    /// Returns this factor kind's page in the walkthrough, if any.
     fn page(&self) -> Option<Page> {
         None
     }

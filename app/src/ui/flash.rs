@@ -47,6 +47,11 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    /// Returns whether this outcome selects what the page shows or asks for, rather than reporting a success.
+    const fn is_page_state(self) -> bool {
+        matches!(self, Self::AnotherAddress | Self::CodeSentIfKnown | Self::OtherAppVerified)
+    }
+
     /// Returns whether this outcome marks a factor as verified in the walkthrough.
     pub const fn is_verification(self) -> bool {
         matches!(self, Self::AddressVerified | Self::FactorConfirmed | Self::KeyVerified)
@@ -72,9 +77,14 @@ impl FlashMessage {
         Self { content, echoed: truncate_fields(echoed), form: None, nonce: None }
     }
 
-    /// Creates a flash message with a feature-specific payload. Read it with [`get`](Self::get).
+    /// Creates a success message with a feature-specific payload. Read it with [`get`](Self::get).
     pub fn custom(outcome: &impl Serialize) -> Self {
         Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
+    }
+
+    /// Like [`custom`](Self::custom), for an error.
+    pub fn custom_error(error: &impl Serialize) -> Self {
+        Self::new(FlashContent::CustomError(to_json(error)), Vec::new())
     }
 
     /// Adds a value, which [`echoed`](Self::echoed) reads.
@@ -82,6 +92,20 @@ impl FlashMessage {
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.echoed.push((name.into(), value.into()));
         Self { echoed: truncate_fields(self.echoed), ..self }
+    }
+
+    /// Returns whether the message reports a success, which is shown only once.
+    pub(super) const fn is_success(&self) -> bool {
+        match self.content {
+            FlashContent::Done(outcome) => !outcome.is_page_state(),
+            FlashContent::Custom(_) => true,
+            FlashContent::Empty | FlashContent::CustomError(_) | FlashContent::Refused(_) => false,
+        }
+    }
+
+    /// Returns the values of the form that a step-up interrupted, if any, as a message without a text.
+    pub(super) fn form_values(&self) -> Option<Self> {
+        (self.form.is_some() && self.has_values()).then(|| Self { content: FlashContent::Empty, ..self.clone() })
     }
 
     /// Returns whether the message carries values for the page.
@@ -96,7 +120,8 @@ impl FlashMessage {
 
     /// Deserialises the feature-specific payload, if it is a `T`.
     pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
-        if let FlashContent::Custom(json) = &self.content { serde_json::from_str(json).ok() } else { None }
+        let (FlashContent::Custom(json) | FlashContent::CustomError(json)) = &self.content else { return None };
+        serde_json::from_str(json).ok()
     }
 
     /// Returns a field's submitted value, for repopulating the form.
@@ -168,8 +193,10 @@ pub enum FlashContent {
     #[default]
     Empty,
     Done(Outcome),
-    /// A feature-specific payload, as JSON.
+    /// A feature-specific success, as JSON.
     Custom(String),
+    /// A feature-specific error that is not a [`FlashRefusal`], as JSON.
+    CustomError(String),
     Refused(FormRefusal),
 }
 
@@ -215,6 +242,16 @@ mod tests {
         let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), echoed);
         assert_eq!(note.echoed("address"), Some("\u{e9}".repeat(254).as_str()));
         assert_eq!((note.echoed("name"), note.echoed_values("host").count()), (Some("Phone"), 14));
+    }
+
+    #[test]
+    fn success_after_step_up_leaves_values_of_interrupted_form() {
+        let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Phone");
+        assert!(added.is_success() && added.form_values().is_none());
+        let stepped_up = FlashMessage::from(Outcome::SubmitAgain).with("name", "Phone");
+        let stepped_up = FlashMessage { form: Some("/forms/rename".to_owned()), ..stepped_up };
+        let values = stepped_up.form_values().expect("the form's values");
+        assert_eq!((values.outcome(), values.echoed("name"), values.is_success()), (None, Some("Phone"), false));
     }
 
     #[test]

@@ -44,18 +44,20 @@ pub(crate) use context::current_session;
 pub use context::{RequestContext, SessionPolicy, context, query, request};
 pub(crate) use destination::{ApplicationRequest, Destination, PendingAuthorization, PendingId};
 pub use document::render_document;
+pub(crate) use document::tools;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{HtmlForm, Input, action};
 pub use multipart::decode_text;
 pub use notice::{Follow, Notice, SignedInAs, other_host};
 pub(crate) use pending_step_up::{PendingStepUp, handle_refusal};
-pub(crate) use rail::{cards, enrolment_cards, last_verified_at, next_step, session_view, with_rail};
+pub(crate) use rail::{cards, next_step, session_view, with_rail};
 pub use refused_form::ActionSummary;
 pub(crate) use refused_form::RefusedForm;
 pub(crate) use reply::sign_in_first;
 pub use reply::{Reply, UiError, UiResult, extract};
-pub(crate) use return_address::{ReturnAddress, return_application, with_return_address};
+pub use return_address::ReturnApplication;
+pub(crate) use return_address::{ReturnAddress, next_page, return_application, returning_to, with_return_address};
 pub use routes::{KeepOpener, Routes, ServerForm};
 pub use site::{Assets, Script, Site, SiteData, site};
 
@@ -70,8 +72,8 @@ pub mod prelude {
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
-    pub use super::site::site;
-    pub(crate) use super::with_return_address;
+    pub use super::site::{contact, site};
     pub use super::{ActionSummary, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
+    pub(crate) use super::{next_page, returning_to, with_return_address};
     pub use crate::field;
 }

@@ -32,12 +32,34 @@ pub enum Page {
     EnterCode,
     /// A sign-out button that applications can link to.
     SignOut,
+    /// What to do if a code does not arrive or a device is lost.
+    Help,
+    /// Target of the link in an invitation.
+    Invitation,
     StepUp,
+    /// The applications of an account.
     Account,
+    /// Sign-in methods, recovery codes and devices.
+    Security,
+    Activity,
+    /// Name, address, export and deletion.
+    Profile,
+    /// Guides through replacing a lost phone or key.
+    LostDevice,
+    /// Offers every kind of second factor.
+    AddFactor,
+    /// Offers only a passkey.
+    AddPasskey,
+    AddApp,
+    AddToken,
+    ResyncToken,
+    /// Asks for the factor that an application will soon require.
+    UpcomingLevel,
     /// Converts an anonymous session into an account.
     SaveSession,
     /// Offers a passkey after a sign-in by code.
     PasskeyOffer,
+    RenameFactor,
     RemoveFactor,
     EndSessions,
     ChangeAddress,
@@ -89,10 +111,23 @@ impl Page {
             Self::SignIn => "/sign-in",
             Self::EnterCode => "/enter-code",
             Self::SignOut => "/sign-out",
+            Self::Help => "/sign-in/help",
+            Self::Invitation => "/invitation",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
+            Self::Security => "/account/security",
+            Self::Activity => "/account/activity",
+            Self::Profile => "/account/profile",
+            Self::LostDevice => "/account/lost",
+            Self::AddFactor => "/account/add",
+            Self::AddPasskey => "/account/add/passkey",
+            Self::AddApp => "/account/add/app",
+            Self::AddToken => "/account/add/token",
+            Self::ResyncToken => "/account/resync",
+            Self::UpcomingLevel => "/account/add/soon",
             Self::SaveSession => "/account/keep",
             Self::PasskeyOffer => "/account/passkey",
+            Self::RenameFactor => "/account/rename",
             Self::RemoveFactor => "/account/remove",
             Self::EndSessions => "/account/sessions",
             Self::ChangeAddress => "/account/address",

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 
 use super::components::{self, CardView, FactorCardState, NextStep, RailLayout, SessionView};
 use super::context::RequestContext;
-use super::factor::{FactorCatalog, FactorModule, catalog};
+use super::factor::catalog;
 use super::flash::Outcome;
 use super::path::Page;
 use crate::users::SessionState;
@@ -30,21 +30,6 @@ pub fn cards(state: &SessionState, current_page: Page, outcome: Option<Outcome>)
         .collect()
 }
 
-/// Builds the cards from which an account chooses a second factor, the recommended one first. `verified_at` returns
-/// when the account last used a kind.
-pub fn enrolment_cards(
-    catalog: &FactorCatalog,
-    verified_at: impl Fn(&FactorKind) -> Option<Timestamp>,
-) -> Vec<CardView> {
-    let mut has_next = false;
-    let card = |factor: &dyn FactorModule| {
-        let path = factor.page()?.path();
-        let state = card_state(verified_at(&factor.kind()), &mut has_next);
-        Some(CardView { label: factor.enrolment_label(), path, begin_action: None, state, just_passed: false })
-    };
-    catalog.by_recommendation().filter_map(card).collect()
-}
-
 /// The first factor that is not verified is the next step. `has_next` records that it was found.
 fn card_state(verified_at: Option<Timestamp>, has_next: &mut bool) -> FactorCardState {
     match verified_at {
@@ -60,7 +45,7 @@ pub fn next_step(request: &RequestContext, state: &SessionState, current_page: P
 }
 
 /// Returns when a factor of this kind was last used.
-pub fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp> {
+fn last_verified_at(state: &SessionState, kind: &FactorKind) -> Option<Timestamp> {
     state.enrolled().filter(|factor| factor.kind == *kind).filter_map(|factor| factor.last_used_at).max()
 }
 

@@ -2,6 +2,7 @@
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use super::components::{NoteText, NoteView};
+use super::site::contact;
 use crate::i18n::{CountdownMessage, Message, time};
 use postern_core::model::{AddressError, FactorId, Hint, KeyResponseError, Refusal, SendLimit, Timestamp};
 
@@ -34,7 +35,7 @@ pub trait Wording {
 
     /// Message for a locked-out factor.
     fn locked(&self) -> Message {
-        message!("refusal-locked")
+        message!("refusal-locked", contact = contact())
     }
 
     /// Message for a removed factor or expired enrolment.
@@ -132,18 +133,18 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::InvitationExpired => NoteView::refused(message!("refusal-invitation-expired")),
         Refusal::StepUp { .. } => NoteView::wait(message!("refusal-step-up")),
         Refusal::SecondFactorNeeded => NoteView::refused(message!("account-second-factor-needed")),
-        Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed")),
+        Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed", contact = contact())),
         Refusal::LastUsableFactor => NoteView::refused(message!("recovery-last-usable-factor")),
         Refusal::Suspended => NoteView::refused(message!("recovery-suspended")),
-        Refusal::AddressReserved => NoteView::refused(message!("recovery-address-reserved")),
+        Refusal::AddressReserved => NoteView::refused(message!("recovery-address-reserved", contact = contact())),
         Refusal::AddressNotReserved => NoteView::refused(message!("recovery-address-not-reserved")),
         Refusal::AddressOfAccount => NoteView::refused(wording.address_of_account()),
         Refusal::FixedName => NoteView::refused(message!("account-fixed-name")),
         Refusal::AddressTaken => NoteView::refused(wording.address_taken()),
         Refusal::SignUpClosed => NoteView::refused(wording.sign_up_closed()),
-        Refusal::AccountDisabled => NoteView::refused(message!("refusal-account-disabled")),
+        Refusal::AccountDisabled => NoteView::refused(message!("refusal-account-disabled", contact = contact())),
         Refusal::AccountRequired => NoteView::refused(message!("refusal-account-required")),
-        Refusal::OperatorOnly => NoteView::refused(message!("refusal-operator-only")),
+        Refusal::OperatorOnly => NoteView::refused(message!("refusal-operator-only", contact = contact())),
         Refusal::NoSignIn => NoteView::wait(message!("sign-in-expired")),
         Refusal::LinkExpired => NoteView::refused(message!("report-expired")),
         Refusal::LinkUsed => NoteView::refused(message!("report-used")),

@@ -169,7 +169,7 @@ pub fn sign_in_first(site: &Site, page: Page) -> Reply {
 
 /// Redirects an account that has to enrol a required factor to the page that offers them.
 pub(super) fn enrol_first() -> Reply {
-    Reply::redirect_to(Page::Account.path())
+    Reply::redirect_to(Page::AddFactor.path())
 }
 
 /// Error returned by a page loader or server function. `#[server]` requires serde impls, but it is never serialised.

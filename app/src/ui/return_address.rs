@@ -57,11 +57,12 @@ impl ReturnAddress {
         }
     }
 
-    /// Appends the address to a URL, unless the URL is external, is the destination or has the address already.
+    /// Appends the address to a URL, unless the URL is external, is the destination or has an address already.
     pub fn append_to(&self, url: &str) -> String {
         let parameter = format!("{RETURN_PARAMETER}={}", self.token);
         let is_destination = matches!(self.destination, Destination::Page(page) if page.path() == url);
-        if !url.starts_with('/') || is_destination || url.contains(&parameter) {
+        let has_address = ['?', '&'].iter().any(|separator| url.contains(&format!("{separator}{RETURN_PARAMETER}=")));
+        if !url.starts_with('/') || is_destination || has_address {
             return url.to_owned();
         }
         let (url, fragment) = url.split_at(url.find('#').unwrap_or(url.len()));
@@ -75,15 +76,40 @@ pub fn with_return_address(url: &str) -> String {
     ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
 }
 
-/// Returns the host or name of the application that the current request returns to, and the page that opens it.
-pub fn return_application() -> Option<(String, Page)> {
+/// Returns the URL of `page`, with a return address that leads to `then`.
+pub fn returning_to(page: Page, then: Page) -> String {
+    let address = use_context::<Site>().and_then(|site| ReturnAddress::new(&site, Destination::Page(then)).ok());
+    address.map_or_else(|| page.to_string(), |address| address.append_to(page.path()))
+}
+
+/// Returns the page on which this tab continues after a sign-in or an enrolment.
+pub fn next_page() -> Page {
+    ReturnAddress::current().map_or(Page::Account, |address| address.page())
+}
+
+/// The application that a return address leads to.
+#[derive(Clone, Debug)]
+pub struct ReturnApplication {
+    /// Its name, or the host if it has none.
+    pub name: String,
+    /// The host that the browser will go to. A native application has none.
+    pub host: Option<String>,
+    /// The page that opens it.
+    pub page: Page,
+}
+
+/// Returns the application that the current request returns to.
+pub fn return_application() -> Option<ReturnApplication> {
     let address = ReturnAddress::current()?;
-    let name = match &address.destination {
+    let (name, host) = match &address.destination {
         Destination::Page(_) => return None,
-        Destination::Application(request) => request.url.parse::<Target>().ok()?.host().to_owned(),
-        Destination::Authorization(pending) => pending.application.clone(),
+        Destination::Application(request) => {
+            let host = request.url.parse::<Target>().ok()?.host().to_owned();
+            (request.name.clone().unwrap_or_else(|| host.clone()), Some(host))
+        }
+        Destination::Authorization(pending) => (pending.application.clone(), pending.host()),
     };
-    Some((name, address.page()))
+    Some(ReturnApplication { name, host, page: address.page() })
 }
 
 #[cfg(test)]
@@ -98,6 +124,7 @@ mod tests {
             ("/sign-in?with=totp", "/sign-in?with=totp&return=x"),
             ("/account#codes", "/account?return=x#codes"),
             ("/sign-in?return=x", "/sign-in?return=x"),
+            ("/sign-in?return=y", "/sign-in?return=y"),
             ("/clients", "/clients"),
             ("otpauth://totp/a?secret=b", "otpauth://totp/a?secret=b"),
         ] {

@@ -4,8 +4,8 @@ use std::fmt::Display;
 
 use leptos::prelude::{IntoAny, Owner, provide_context};
 
-use super::components::{PageToken, ShowsRefusal};
-use super::document::{Document, to_html};
+use super::components::{PageToken, ShowsCard, ShowsRefusal};
+use super::document::{Document, to_html, tools};
 use super::error_page::ErrorPage;
 use super::path::Page;
 use super::site::{Assets, Script};
@@ -31,15 +31,18 @@ impl Samples {
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
             provide_context(ShowsRefusal::default());
+            provide_context(ShowsCard::default());
             let document = Document {
                 portal: "Postern",
                 origin: "http://localhost:3000",
                 assets: &Assets::default(),
                 is_demo: true,
-                features: Features::default(),
-                walkthrough: Page::Overview,
-                has_role: false,
-                is_signed_in: Some(here.starts_with(Page::Account.path())),
+                support: None,
+                tools: tools(Features::default(), Page::Overview, false),
+                lists_tools_in_header: true,
+                console: Some(Page::Admin),
+                has_session: true,
+                person: here.starts_with(Page::Account.path()).then(|| "Ada Lovelace".to_owned()),
                 here: &here,
                 title: "Sample",
                 scripts: vec![&script],

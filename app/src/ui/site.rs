@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::expect_context;
+use leptos::prelude::{expect_context, use_context};
 
 use super::path::Page;
 use crate::backend::Backend;
+use crate::i18n::support_contact;
 use crate::session::{Notes, Submissions};
 use crate::users::Users;
 use postern_core::engine::Records;
@@ -82,11 +83,15 @@ impl SiteData {
 /// Fingerprinted URLs of static assets.
 #[derive(Debug, Default)]
 pub struct Assets {
-    pub stylesheet: String,
+    pub card_stylesheet: String,
+    pub site_stylesheet: String,
+    pub employee_stylesheet: String,
     /// The stylesheet with the operator's accent colour.
     pub accent: Option<String>,
     /// The operator's logo.
     pub logo: Option<String>,
+    /// The operator's logo for the dark theme.
+    pub logo_dark: Option<String>,
     pub icon: String,
     /// The icon on home screens.
     pub touch_icon: String,
@@ -115,4 +120,9 @@ impl Assets {
 /// Returns the shared [`Site`] state. Panics outside of a page loader or server function.
 pub fn site() -> Site {
     expect_context()
+}
+
+/// Returns whom a page tells people to contact: the configured support contact, or else the operator.
+pub fn contact() -> String {
+    support_contact(use_context::<Site>().as_ref().and_then(|site| site.support.as_deref()))
 }

@@ -1,13 +1,20 @@
 //! Who gets an account: people who sign up, and people who are invited. An invited account exists from its invitation.
 
+use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
-use postern_core::model::{Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, UserId, UserName};
+use postern_core::model::{
+    Account, EmailAddress, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
+};
 
 use super::edit::UserEdit;
+use super::records::InvitationTicket;
 use super::repository::is_upheld;
 use super::service::Users;
 use super::state::address_of;
-use super::user_names;
+use super::{tables, user_names};
+
+/// The path of the link in an invitation.
+pub(crate) const INVITATION: &str = "/invitation";
 
 /// A person to invite.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -103,6 +110,36 @@ pub(crate) async fn is_valid_invitation(
     Ok(invitation.is_open(tx.now)
         && is_upheld(tx, invitation.issuer).await?
         && is_upheld(tx, invitation.resent_by).await?)
+}
+
+/// Returns the invitation of `user` if this is its latest link and it admits its person now.
+///
+/// # Errors
+/// [`Refusal::LinkUsed`] if the account is active, and [`Refusal::LinkExpired`] for any other void link.
+pub(crate) async fn check_invitation_link(
+    tx: &mut Transaction<'_>,
+    ticket: &InvitationTicket,
+    user: &User,
+) -> Result<PendingInvitation> {
+    let account = user.account.as_ref().filter(|_| !user.is_disabled()).ok_or(Refusal::LinkExpired)?;
+    let invitation = account.invitation.ok_or(Refusal::LinkUsed)?;
+    let is_latest = invitation.link_nonce == Some(ticket.nonce);
+    // The link proves only the mailbox.
+    if !is_latest || assurance::requires_second_factor(user) || !is_valid_invitation(tx, invitation).await? {
+        return Err(Refusal::LinkExpired.into());
+    }
+    Ok(invitation)
+}
+
+/// Returns the display name, or else the address, of whoever has issued an invitation. `None` for the command line.
+pub(crate) async fn inviter_name(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    let address = address_of(&inviter)?.map(|address| address.to_string());
+    Ok(inviter.account.and_then(|account| account.display_name).or(address))
 }
 
 /// Makes an invited account active, at its first sign-in. Returns whether it was invited.

@@ -11,7 +11,9 @@ use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code;
-use postern_core::model::{Email, EventKind, EventSource, FactorKind, SessionContext, Timestamp, User, UserId};
+use postern_core::model::{
+    Email, EmailAddress, EventKind, EventSource, FactorKind, SessionContext, Timestamp, User, UserId,
+};
 use postern_core::port::{Key, LogEntry};
 
 /// Where the effects of changes go.
@@ -127,12 +129,18 @@ impl<'a> Effects<'a> {
     /// Copies the first notification to the former addresses that can still be restored. An attacker may have changed
     /// the address, and a deletion voids the link that would undo that.
     pub fn copy_to_former_addresses(&mut self, user: &User) -> Result<(), InternalError> {
-        let Some(notification) = self.notifications.first().cloned() else { return Ok(()) };
         for to in former_addresses(user, self.now)? {
-            let email = Email { to, ..notification.email.clone() };
-            self.notifications.push(Notification { email, ..notification.clone() });
+            self.copy_to(to);
         }
         Ok(())
+    }
+
+    /// Copies the first notification to another address, unless that gets one already.
+    pub fn copy_to(&mut self, to: EmailAddress) {
+        let is_notified = self.notifications.iter().any(|it| it.email.to.normalized() == to.normalized());
+        if let Some(notification) = self.notifications.first().filter(|_| !is_notified).cloned() {
+            self.notifications.push(Notification { email: Email { to, ..notification.email }, ..notification });
+        }
     }
 
     /// Visitors get no notifications, and neither do people who have never signed in.

@@ -35,7 +35,7 @@ mod verification;
 pub use activity::ActivityLog;
 pub(crate) use activity::{AuthEvent, log, log_result};
 pub use admission::Invitee;
-pub(crate) use admission::{accept_invitation, is_valid_invitation};
+pub(crate) use admission::{INVITATION, accept_invitation, check_invitation_link, inviter_name, is_valid_invitation};
 pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub(crate) use devices::SignInDevice;

@@ -173,6 +173,13 @@ impl GrantIndex {
     }
 }
 
+/// The contents of the link in an invitation.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct InvitationTicket {
+    pub user: UserId,
+    pub nonce: [u8; 16],
+}
+
 /// The contents of a recovery link.
 #[derive(Serialize, Deserialize)]
 pub(crate) struct RecoveryTicket {

@@ -10,7 +10,9 @@ use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Ti
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 use postern_core::seal::LookupKey;
 
-use super::records::{AddressEntry, CredentialEntry, FollowUp, GrantIndex, PeopleCursor, PersonRow, RecoveryTicket};
+use super::records::{
+    AddressEntry, CredentialEntry, FollowUp, GrantIndex, InvitationTicket, PeopleCursor, PersonRow, RecoveryTicket,
+};
 
 /// The name of user records.
 pub const USER: &str = "user";
@@ -137,6 +139,11 @@ pub(super) fn people_changed(bucket: u8) -> RecordKey<()> {
 /// The associated data of a cursor into the list of people.
 pub(super) fn people_cursor() -> RecordKey<PeopleCursor> {
     RecordKey::new("links", "people-cursor")
+}
+
+/// The associated data of the link in an invitation.
+pub(crate) fn invitation_ticket() -> RecordKey<InvitationTicket> {
+    RecordKey::new("links", "invitation-link")
 }
 
 /// The associated data of a recovery link.

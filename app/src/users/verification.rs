@@ -362,20 +362,18 @@ impl VerificationContext for UserVerification<'_> {
         Ok(self.users.record(user, self.request.context, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
-    /// Logs a security key anomaly, and notifies the owner if the key became syncable. A failure here does not undo the
-    /// verification.
+    /// Logs a security key anomaly. A failure here does not undo the verification.
     async fn on_notice(
         &self,
-        user: &User,
-        verified: &Verified,
+        Verified { kind, .. }: &Verified,
         notice: Notice,
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let Self { users, request: VerificationRequest { context, .. }, .. } = self;
-        let Verified { kind, name, .. } = verified;
         log(context, kind, AuthEvent::KeyNotice(notice));
         match notice {
-            Notice::BecameSynced => users.record(user, context, kind, &AccountChange::KeySynced(name.clone())).await,
+            // Recorded with the verification.
+            Notice::BecameSynced => Ok(()),
             Notice::CounterNotIncreased => {
                 let event = users.recorders.activity.event(context, EventKind::CountNotRisen, kind, now)?;
                 Ok(users.backend.store.append(event, now).await?)
@@ -428,9 +426,16 @@ impl VerificationContext for UserVerification<'_> {
         effects.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
+            // Replaces the notification about a new browser, but not those about a restored address.
+            if opens.is_some_and(|session| session.restored_address.is_none()) {
+                effects.notifications.clear();
+            }
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
-            effects.notify(user, context, &AccountChange::FactorAdded(name.clone()))?;
+            effects.notify(user, context, &AccountChange::enrolment(user, name.clone(), None))?;
+        }
+        if verified.notice == Some(Notice::BecameSynced) {
+            effects.record(user, context, kind, &AccountChange::KeySynced(name.clone()))?;
         }
         let after = Privileges::for_session(user, handle, now);
         let passed =

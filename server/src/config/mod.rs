@@ -95,7 +95,10 @@ settings! {
             one_of([("sign-in", FrontPage::SignIn), ("walkthrough", FrontPage::Walkthrough)]),
         ),
         pub branding: Branding = BrandingSection::section()
-            .validate(|BrandingSection { logo, accent }, _| Some(Branding { logo, accent })),
+            .validate(|BrandingSection { logo, logo_dark, accent }, reader| {
+                reader.require_with("portal.logo_file", "portal.logo_dark_file");
+                Some(Branding { logo, logo_dark, accent })
+            }),
         /// Number of time steps that a TOTP code may be early or late: 0 or 1.
         pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
         /// What `postern_app` reads. The fields that are not settings of their own are set when the services are opened.
@@ -180,6 +183,8 @@ settings! {
     struct BrandingSection {
         /// PNG, JPEG or SVG image of at most 256 KiB, shown on pages and in emails.
         logo: Option<Logo> = optional("portal.logo_file", parse::logo),
+        /// Image that replaces `portal.logo_file` on pages in the dark theme. If unset, the logo gets a light background.
+        logo_dark: Option<Logo> = optional("portal.logo_dark_file", parse::logo),
         /// Colour of links and buttons, such as `#0e6656`. It needs a contrast of 4.5:1 with the light page.
         accent: Option<Accent> = optional("portal.accent", parse::accent),
     }

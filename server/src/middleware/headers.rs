@@ -28,8 +28,12 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
 );
 
 /// Paths served with [`FETCH_CSP`].
-const FETCH_PATHS: [&str; 6] = [
+const FETCH_PATHS: [&str; 10] = [
     Page::SecurityKeys.path(),
+    Page::Security.path(),
+    Page::AddFactor.path(),
+    Page::AddPasskey.path(),
+    Page::UpcomingLevel.path(),
     Page::PasskeyOffer.path(),
     Page::SignIn.path(),
     Page::StepUp.path(),

@@ -215,8 +215,7 @@ impl Portal {
             "passkey" => Factor::Passkey(Key::register(browser, 2, true).await),
             "recovery-code" => {
                 enrol_otp(browser, "totp", |phone| phone.code_at(CREATED_AT)).await;
-                let page = browser.open("/account").await;
-                let page = browser.post(&page, "/forms/account/recovery-codes", &[]).await;
+                let page = browser.post_form("/forms/account/recovery-codes", &[]).await;
                 Factor::RecoveryCode { code: page.texts("#codes code").remove(0) }
             }
             _ => panic!("unknown kind {kind}"),
@@ -227,7 +226,9 @@ impl Portal {
         self.run(&["tokens", "assign", serial, address]);
         let page = browser.open("/account/hardware-token").await;
         let codes = [("code", code.as_str()), ("next_code", next.as_str())];
-        browser.submit(&page, "/forms/account/hardware-token", &codes).await.page(200, "Your account");
+        let confirmed = browser.post(&page, "/forms/account/hardware-token", &codes).await;
+        assert_eq!(browser.follow(confirmed).await.status, 200);
+        assert_eq!(browser.get("/account/hardware-token").await.location().as_deref(), Some("/account"));
     }
 
     /// Returns the browser if the sign-in succeeds. An HOTP token first advances by `skipped_codes`.
@@ -301,7 +302,7 @@ async fn generate(folder: &Path) {
     for kind in ["email-code", "totp", "hotp", "totp-token", "hotp-token", "security-key", "passkey", "recovery-code"] {
         let address = format!("{kind}@example.org");
         let mut browser = portal.browser();
-        portal.pass_email_step(&mut browser, &address).await.page(200, "Your account");
+        portal.pass_email_step(&mut browser, &address).await.page(200, "Your applications");
         let factor = portal.enrol(&mut browser, &address, kind).await;
         let (subject, refresh_token) = portal.authorize(&mut browser, &application).await;
         accounts.push(Account { address, factor, subject, refresh_token });

@@ -63,13 +63,7 @@ pub trait VerificationContext: Sync {
     }
 
     /// Called after a successful verification that produced a [`Notice`] for the user.
-    async fn on_notice(
-        &self,
-        _user: &User,
-        verified: &Verified,
-        notice: Notice,
-        _now: Timestamp,
-    ) -> Result<(), InternalError> {
+    async fn on_notice(&self, verified: &Verified, notice: Notice, _now: Timestamp) -> Result<(), InternalError> {
         tracing::info!(target: "postern::auth", factor = %verified.kind, ?notice, "noticed");
         Ok(())
     }
@@ -99,4 +93,6 @@ pub struct Verified {
     pub kind: FactorKind,
     /// Whether this verification confirmed a pending enrolment.
     pub confirmed_now: bool,
+    /// What was unusual about the factor's response.
+    pub notice: Option<Notice>,
 }

@@ -233,8 +233,7 @@ async fn verify_and_consume<D: VerificationContext>(
     };
     let confirmed_now = record.confirmed_at.is_none();
     consume(record, state, now);
-    let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
-    let notice = notice.map(|notice| (notice, user.clone()));
+    let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
     let mut tx = Transaction::new(context.records(), now);
     tx.expect(context.user_key(), Expect::Revision(revision));
     tx.reset_attempts(attempts_key(context.user_key(), &factor.kind()));
@@ -243,8 +242,8 @@ async fn verify_and_consume<D: VerificationContext>(
         return Ok(Outcome::Conflict);
     }
     // The verification is already committed, so a failed notification does not fail the request.
-    if let Some((notice, user)) = notice {
-        metrics::best_effort("notice", context.on_notice(&user, &verified, notice, now).await);
+    if let Some(notice) = notice {
+        metrics::best_effort("notice", context.on_notice(&verified, notice, now).await);
     }
     Ok(Outcome::Passed(passed))
 }

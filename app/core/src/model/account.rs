@@ -62,6 +62,9 @@ pub struct Account {
     pub has_had_second_factor: bool,
     /// Whether a passkey has been offered after a sign-in, which happens only once.
     pub was_offered_passkey: bool,
+    /// When the owner last answered the suggestion of a passkey with "Not now".
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub passkey_suggestion_dismissed_at: Option<Timestamp>,
     /// Factors suspended through a "This wasn't me" link. Stored separately, so that they cannot be used.
     pub suspended: Vec<FactorRecord>,
     /// The credential IDs of the security keys that were removed last, oldest first.
@@ -107,6 +110,9 @@ pub struct PendingInvitation {
     pub issuer: Option<Issuer>,
     /// Whoever has sent it again, with whose role it expires.
     pub resent_by: Option<Issuer>,
+    /// The random bytes in the link that was emailed last. Without them, only an email code accepts the invitation.
+    #[serde(default)]
+    pub link_nonce: Option<[u8; 16]>,
 }
 
 impl PendingInvitation {
@@ -179,6 +185,7 @@ impl Account {
             required_strength: FactorStrength::Mail,
             has_had_second_factor: false,
             was_offered_passkey: false,
+            passkey_suggestion_dismissed_at: None,
             suspended: Vec::new(),
             removed_credentials: Vec::new(),
             recovery_link: None,

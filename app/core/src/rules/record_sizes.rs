@@ -32,6 +32,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("email", 32 * KIB, "one email in the queue, text and HTML"),
     ("digest", 64 * KIB, "notifications that are sent as one email"),
     ("this-was-not-me", KIB, "the contents of a link in an email"),
+    ("invitation-link", KIB, "the contents of the link in an invitation"),
     ("recovery-link", KIB, "the contents of a recovery link"),
     ("address-cookie", KIB, "the address with which a browser last signed in"),
     ("accounts-cookie", KIB, "8 accounts that a browser has signed in to, each with its handle there"),

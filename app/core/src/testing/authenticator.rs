@@ -53,6 +53,8 @@ pub struct RegistrationDraft {
     pub flags: u8,
     /// The signature counter.
     pub count: u32,
+    /// The model of the authenticator.
+    pub aaguid: [u8; 16],
     /// The credential id in the authenticator data.
     pub id: Vec<u8>,
     /// The public key, a `COSE_Key`.
@@ -111,6 +113,7 @@ impl Authenticator {
             client_data: client("webauthn.create", &request["challenge"], origin),
             rp_id: request["rp"]["id"].as_str().expect("a relying party").to_owned(),
             flags: self.flags() | ATTESTED,
+            aaguid: [0; 16],
             count: self.next_count(),
             id: self.id.clone(),
             public_key: self.public_key(),
@@ -182,7 +185,7 @@ impl RegistrationDraft {
     fn finish(mut self) -> Value {
         let mut data = header(&self.rp_id, self.flags, self.count);
         if self.flags & ATTESTED != 0 {
-            data.extend([0; 16]);
+            data.extend(self.aaguid);
             data.extend(u16::try_from(self.id.len()).expect("a length").to_be_bytes());
             data.extend(&self.id);
             let encoded = || serde_cbor_2::to_vec(&self.public_key).expect("CBOR");

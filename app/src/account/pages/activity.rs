@@ -1,6 +1,67 @@
-//! Describes activity log events.
+//! `/account/activity`: the recent events of an account.
 
-use postern_core::model::EventKind;
+use super::items::{ItemLabel, Topic};
+use crate::account::service::Accounts;
+use crate::i18n::event_source;
+use crate::ui::factor::FactorCatalog;
+use crate::ui::prelude::*;
+use postern_core::factor::email_code;
+use postern_core::model::{Event, EventKind, Refusal, Timestamp, summarize};
+
+/// Limits of the list. The export contains all events.
+const MAX_EVENTS: usize = 20;
+const MAX_EVENTS_PER_KIND: usize = 5;
+
+pub fn routes() -> Routes {
+    Routes::new().account_page(Page::Activity, load_page)
+}
+
+async fn load_page() -> UiResult {
+    let (request, accounts) = context::<Accounts>()?;
+    let state = request.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    if state.must_enrol {
+        return Ok(Reply::redirect(Page::AddFactor));
+    }
+    let events = accounts.activity.list(state.session.user, state.now).await?;
+    let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
+    let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };
+    Ok(Reply::page(t!("account-activity"), &["local-time.js"], page))
+}
+
+#[component]
+pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
+    let rows: Vec<_> = events.iter().map(|event| event_row(event, &catalog, now)).collect();
+    view! {
+        <SingleColumn class="wide topics">
+            <Heading title=t!("account-activity") />
+            <Topic id="activity" title=t!("account-activity", "recent") text=t!("account-activity-text")>
+                <ol class="items">{rows}</ol>
+                <div class="topic-actions">
+                    <ButtonLink label=t!("account-activity", "review") href=Page::Security.path() kind=Kind::Outlined />
+                </div>
+            </Topic>
+        </SingleColumn>
+    }
+}
+
+fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
+    use EventKind::{Cloned, Disowned, FactorLocked, Reset, SessionsEnded, SignedIn, SignedOut, WrongAnswers};
+    let is_email_only = event.kind == SignedIn && event.factor == email_code::KIND;
+    let factor = if is_email_only { String::new() } else { catalog.label(&event.factor).name };
+    let is_suspicious = matches!(event.kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
+    let icon = match event.kind {
+        _ if is_suspicious => IconName::Alert,
+        SignedIn | SignedOut | SessionsEnded => IconName::Laptop,
+        _ => IconName::ShieldCheck,
+    };
+    let facts = vec![
+        view! { <RelativeTime at=event.at now /> }.into_any(),
+        t!("account-from", network = event_source(&event.source)).into_any(),
+    ];
+    let name = describe_event(event.kind, &factor);
+    view! { <li class="item" class:suspicious=is_suspicious><ItemLabel icon name facts /></li> }.into_any()
+}
 
 /// Returns an event's localised description. `name` is the factor name, empty for an email-only sign-in.
 pub(super) fn describe_event(kind: EventKind, name: &str) -> String {

@@ -94,7 +94,7 @@ pub(super) fn ChangeAddressPage(
         }
         .into_any()
     };
-    view! { <SingleColumn class="act">{content}<p><a href=Page::Account.path()>{t!("change-address-back")}</a></p></SingleColumn> }
+    view! { <CardPage>{content}<p class="footnote"><a href=Page::Profile.path()>{t!("change-address-back")}</a></p></CardPage> }
 }
 
 struct NewAddressWording;
@@ -113,6 +113,6 @@ impl Wording for NewAddressWording {
     }
 
     fn sign_up_closed(&self) -> Message {
-        message!("change-address-not-accepted")
+        message!("change-address-not-accepted", contact = contact())
     }
 }

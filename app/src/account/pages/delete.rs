@@ -1,7 +1,7 @@
 //! `/account/delete`: deletes the account after the user confirms by entering their email address.
 
 use super::flash::redirect_if_factor_missing;
-use super::overview::ExportData;
+use super::profile::ExportData;
 use crate::account::service::Accounts;
 use crate::i18n::Message;
 use crate::session::address_cookie;
@@ -72,7 +72,7 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
     });
     let refused = note.is_some();
     view! {
-        <SingleColumn class="act">
+        <CardPage>
             <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
             {note.map(|note| view! { <Note note /> })}
             <Card>
@@ -94,8 +94,8 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
                     </TextField>
                 </PostForm>
             </Card>
-            <p><a href=Page::Account.path()>{t!("delete-account-back")}</a></p>
-        </SingleColumn>
+            <p class="footnote"><a href=Page::Profile.path()>{t!("delete-account-back")}</a></p>
+        </CardPage>
     }
 }
 

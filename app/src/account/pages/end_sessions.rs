@@ -9,7 +9,7 @@ use postern_core::model::Refusal;
 pub fn routes() -> Routes {
     Routes::new()
         .account_page(Page::EndSessions, load_page)
-        .form::<EndOthers>(Page::Account, &[])
+        .form::<EndOthers>(Page::Security, &[])
         .with_summary(summarize)
 }
 
@@ -39,7 +39,8 @@ async fn summarize(_: EndOthers) -> UiResult<ActionSummary> {
 #[component]
 pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens: bool) -> impl IntoView {
     view! {
-        <SingleColumn class="act">
+        <CardPage>
+            <Emblem icon=IconName::Laptop />
             <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
             <Card>
                 {(others > 0).then(|| view! { <p>{t!("end-sessions-consequence")}</p> })}
@@ -48,9 +49,9 @@ pub(super) fn EndSessionsPage(others: usize, #[prop(optional)] has_admin_tokens:
                 {has_admin_tokens.then(|| view! { <p><strong>{t!("end-sessions-admin-tokens")}</strong></p> })}
                 <div class="actions">
                     <ButtonForm once=true action=EndOthers::PATH label=t!("end-sessions-end") />
-                    <ButtonLink label=t!("end-sessions-back") href=Page::Account.path() kind=Kind::Quiet />
+                    <ButtonLink label=t!("end-sessions-back") href=Page::Security.path() kind=Kind::Quiet />
                 </div>
             </Card>
-        </SingleColumn>
+        </CardPage>
     }
 }

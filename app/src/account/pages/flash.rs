@@ -1,11 +1,12 @@
-//! The flash messages of the account page.
+//! The flash messages of the account pages.
 
 use serde::{Deserialize, Serialize};
 
 use crate::i18n::Message;
+use crate::ui::ReturnAddress;
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
-use postern_core::model::{Refusal, Timestamp};
+use postern_core::model::{FactorId, Refusal, Timestamp};
 
 /// Results of the account forms. Other features use [`Outcome`].
 #[derive(Serialize, Deserialize)]
@@ -14,6 +15,8 @@ pub(super) enum AccountOutcome {
     FactorRenamed,
     FactorRemoved(String),
     KeyApproved,
+    /// A key was verified in order to see its fingerprint.
+    KeyVerified(FactorId),
     /// No key that waits for approval has the fingerprint that was entered.
     UnknownFingerprint,
     SessionEnded,
@@ -25,9 +28,14 @@ pub(super) enum AccountOutcome {
 }
 
 impl AccountOutcome {
-    /// Redirects to the account page, which reports the outcome.
+    /// Redirects to the page that reports the outcome.
     pub(super) fn redirect(self) -> Reply {
-        Reply::flash(FlashMessage::custom(&self), Page::Account)
+        let page = match self {
+            Self::NameChanged | Self::AddressChanged(_) | Self::AddressReleased => Page::Profile,
+            _ => starting_page(),
+        };
+        let is_error = matches!(self, Self::UnknownFingerprint);
+        Reply::flash(if is_error { FlashMessage::custom_error(&self) } else { FlashMessage::custom(&self) }, page)
     }
 
     fn note(self) -> NoteView {
@@ -39,6 +47,7 @@ impl AccountOutcome {
                 Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
             }
             Self::KeyApproved => message!("recovery-approved"),
+            Self::KeyVerified(_) => message!("security-key-verified"),
             Self::SessionEnded => message!("account-session-ended"),
             Self::OtherSessionsEnded => message!("account-others-ended"),
             Self::TrustRevoked => message!("account-trust-ended"),
@@ -51,7 +60,13 @@ impl AccountOutcome {
     }
 }
 
-/// Converts a flash message into the banner shown on the account page.
+/// Returns the page on which a change to factors or devices began.
+pub(super) fn starting_page() -> Page {
+    let page = ReturnAddress::current().map(|address| address.page());
+    page.filter(|page| *page == Page::LostDevice).unwrap_or(Page::Security)
+}
+
+/// Converts a flash message into the banner shown on an account page.
 pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
     if let Some(refusal) = flash.refusal() {
         return Some(describe(refusal, now, &DefaultWording));
@@ -61,6 +76,7 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
         Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
         Some(Outcome::SteppedUp | Outcome::SubmitAgain) => message!("step-up-confirmed"),
         Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
+        Some(Outcome::FactorResynced) => message!("hotp-in-sync"),
         Some(Outcome::FactorAdded) => {
             let name = flash.echoed("name").unwrap_or_default();
             Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
@@ -73,12 +89,12 @@ pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp
     }))
 }
 
-/// Redirects missing-factor errors to the account page, where a factor can be added. Other errors are propagated.
+/// Redirects missing-factor errors to a page on which a factor can be added. Other errors are propagated.
 pub(super) fn redirect_if_factor_missing(error: UseCaseError) -> UiResult {
     match error {
-        UseCaseError::Refused(refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded)) => {
-            Ok(Reply::flash(refusal, Page::Account))
-        }
+        UseCaseError::Refused(
+            refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded | Refusal::LastUsableFactor),
+        ) => Ok(Reply::flash(refusal, starting_page())),
         error => Err(error.into()),
     }
 }

@@ -1,6 +1,6 @@
 //! `/account/remove`: explains and confirms the removal of a factor.
 
-use super::flash::AccountOutcome;
+use super::flash::{AccountOutcome, redirect_if_factor_missing, starting_page};
 use crate::account::service::Accounts;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
@@ -12,10 +12,10 @@ use postern_core::model::{FactorId, FactorRecord, FactorStrength, Refusal};
 const PAGE: Page = Page::RemoveFactor;
 
 pub fn routes() -> Routes {
-    // Errors are shown on the account page, because the factor may no longer exist.
+    // Errors are shown on the security page, because the factor may no longer exist.
     Routes::new()
         .account_page(PAGE, load_page)
-        .form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+        .form::<RemoveFactor>(Page::Security, &[field!(RemoveFactor.factor)])
         .with_summary(summarize)
 }
 
@@ -26,9 +26,11 @@ async fn load_page() -> UiResult {
     // The factor ID comes from the query string (links) or from a flash message (form redirects).
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let Some(id) = query("factor").as_deref().or(flash.echoed("factor")).and_then(|id| id.parse().ok()) else {
-        return Ok(Reply::redirect(Page::Account));
+        return Ok(Reply::redirect(starting_page()));
     };
-    let Some(record) = find_removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
+    let Some(record) = find_removable(&state, id) else {
+        return Ok(Reply::flash(Refusal::NotEnrolled, starting_page()));
+    };
     let required = assurance::required_strength_without(state.user(), id);
     let warning = match (required, assurance::strength(record)) {
         (FactorStrength::Mail, _) => Some(message!("remove-factor-is-last")),
@@ -48,8 +50,8 @@ async fn remove_factor(factor: Input) -> UiResult {
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     let record = factor.text().parse().ok().and_then(|id| find_removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
-    accounts.users.remove_factor(&request.context, record.id).await?;
-    Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
+    let removed = accounts.users.remove_factor(&request.context, record.id).await;
+    removed.map(|()| AccountOutcome::FactorRemoved(record.name.clone()).redirect()).or_else(redirect_if_factor_missing)
 }
 
 async fn summarize(form: RemoveFactor) -> UiResult<ActionSummary> {
@@ -72,9 +74,13 @@ pub(super) fn RemoveFactorPage(
 ) -> impl IntoView {
     let action = RemoveFactor::PATH;
     let hidden = vec![(field!(RemoveFactor.factor), id.to_string())];
+    // The step-up that follows may ask for the very factor that is being removed.
+    let lost = (starting_page() != Page::LostDevice)
+        .then(|| view! { <p class="footnote"><a href=Page::LostDevice.path()>{t!("lost-title")}</a></p> });
     let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
     view! {
-        <SingleColumn class="act">
+        <CardPage>
+            <Emblem icon=IconName::Alert />
             <Heading title=t!("remove-factor-heading", name = &name) />
             {warning}
             <Card>
@@ -83,9 +89,10 @@ pub(super) fn RemoveFactorPage(
                 <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
                 <div class="actions">
                     <ButtonForm once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
-                    <ButtonLink label=t!("remove-factor-back") href=Page::Account.path() kind=Kind::Quiet />
+                    <ButtonLink label=t!("remove-factor-back") href=starting_page().path() kind=Kind::Quiet />
                 </div>
             </Card>
-        </SingleColumn>
+            {lost}
+        </CardPage>
     }
 }

@@ -100,12 +100,12 @@ pub(super) fn ReportPage(
         Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used", "next"), restore, support),
         Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired", "next"), None, support),
     };
-    view! { <SingleColumn class="not-me">{content}</SingleColumn> }
+    view! { <CardPage>{content}</CardPage> }
 }
 
 fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
     let content = if requirement == RestoreRequirement::Operator {
-        view! { <p>{t!("recovery-restore-needs-operator")}</p> }.into_any()
+        view! { <p>{t!("recovery-restore-needs-operator", contact = contact())}</p> }.into_any()
     } else {
         let hidden = vec![(field!(RestoreAddress.ticket), ticket)];
         view! {
@@ -126,7 +126,7 @@ fn confirmation(details: ReportLinkDetails, ticket: String, restore: Option<AnyV
         .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
         .chain((effects.admin_tokens > 0).then(|| t!("end-sessions-admin-tokens")))
         .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
-        .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery")));
+        .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery", contact = contact())));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
     view! {
         <Heading title=t!("report-heading") lede=t!("report-intro") />
@@ -181,7 +181,7 @@ fn invalid_link(reason: Message, next: String, restore: Option<AnyView>, support
         .into_any()
     });
     view! {
-        <Door state=FactorCardState::Closed />
+        <Emblem icon=IconName::Alert />
         <Heading title=reason.title lede=reason.text />
         {next}
         {support}

@@ -1,23 +1,26 @@
 //! The account pages in each of their states.
 
+use super::activity::ActivityPage;
 use super::change_address::ChangeAddressPage;
 use super::delete::DeletePage;
 use super::end_sessions::EndSessionsPage;
 use super::flash::AccountOutcome;
-use super::overview::{AccountPage, CodesLeft, EnrolmentRequiredPage, FactorItem, Overview};
+use super::lost_device::{LostDevice, LostDevicePage};
+use super::method::{Authenticator, Method};
+use super::profile::{Profile, ProfilePage};
 use super::remove_factor::RemoveFactorPage;
+use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
 use super::save_session::SaveSessionPage;
+use super::security::devices::Access;
+use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
 use crate::account::from_session::ClaimableFactor;
 use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
-use crate::applications::{AccessVerdict, ApplicationVerdict};
 use crate::email::ReportEffects;
 use crate::factors::built_in;
 use crate::factors::email::EmailCode;
-use crate::factors::samples::account_session;
 use crate::factors::webauthn::PasskeyDetails;
 use crate::oidc::Device;
-use crate::ui::enrolment_cards;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
@@ -33,7 +36,11 @@ const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: &str = "the front desk, extension 12";
 
 pub(crate) fn samples(samples: &mut Samples) {
-    overview(samples);
+    super::home::samples(samples);
+    super::add_factor::samples(samples);
+    security(samples);
+    activity_and_profile(samples);
+    lost_device(samples);
     confirmations(samples);
     change_address(samples);
     save_session(samples);
@@ -52,12 +59,19 @@ fn record(id: u8, kind: FactorKind, name: &str) -> FactorRecord {
     FactorRecord::confirmed([id; 16].into(), kind, name.to_owned(), Secret::new(Vec::new()), ago(40_000_000))
 }
 
-fn factor(id: u8, kind: FactorKind, name: &str, used: Option<i64>) -> FactorItem {
+fn method(id: u8, authenticator: Authenticator, name: &str, used: Option<i64>) -> Method {
+    let kind = match authenticator {
+        Authenticator::App => totp::KIND,
+        Authenticator::Token => hotp::KIND,
+        _ => security_key::KIND,
+    };
+    let is_key = kind == security_key::KIND;
+    let kind_name = built_in(1).label(&kind).name;
     let mut record = FactorRecord { last_used_at: used.map(ago), ..record(id, kind, name) };
-    record.provenance.needs_approval = record.kind == security_key::KIND && used.is_none();
-    let is_used_here = record.kind == security_key::KIND && used.is_some();
+    record.provenance.needs_approval = is_key && used.is_none();
+    let is_used_here = is_key && used.is_none_or(|secs| secs < 3600);
     let fingerprint = is_used_here.then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned());
-    FactorItem { kind_name: built_in(1).label(&record.kind).name, record, fingerprint }
+    Method { record, kind_name, authenticator, is_passkey: is_key, fingerprint }
 }
 
 fn events() -> Vec<Event> {
@@ -88,8 +102,8 @@ fn admin_token() -> AdminToken {
     AdminToken::new(&value, "Personnel system".to_owned(), scopes, [1; 16].into(), ago(-2_000_000))
 }
 
-fn full_account(flash: impl Into<FlashMessage>) -> Overview {
-    let [firefox, safari] = [("Firefox", "Linux"), ("Safari", "iOS")]
+fn access() -> Access {
+    let [firefox, safari] = [("Firefox", "Linux"), ("Safari", "iPhone")]
         .map(|(browser, system)| BrowserName { browser: Some(browser.into()), system: Some(system.into()) });
     let device = |id: u8, browser, network: &str, used, applications: &[&str]| Device {
         handle: [id; 16].into(),
@@ -105,38 +119,15 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         TrustedBrowser {
             session,
             device,
-            handle: None,
+            handle: (id == 1).then(|| [id; 16].into()),
             browser,
             since: ago(used),
             last_used: ago(used),
             expires_at: ago(-2_000_000),
         }
     };
-    Overview {
-        address: ADDRESS.to_owned(),
-        user_name: "ada".to_owned(),
-        display_name: Some("Ada Lovelace".to_owned()),
-        applications: vec![ApplicationVerdict {
-            name: "wiki.example.org".to_owned(),
-            url: "https://wiki.example.org/".to_owned(),
-            access: AccessVerdict::Allowed { level: 2 },
-            needs_factor_by: None,
-        }],
-        tokens: Vec::new(),
-        may_change_address: true,
-        may_delete: true,
-        level: 3,
-        created_at: ago(41_000_000),
-        flash: flash.into(),
-        application: None,
-        suspended: Vec::new(),
-        factors: vec![
-            factor(1, security_key::KIND, "The blue key", Some(2400)),
-            factor(2, totp::KIND, PHONE, Some(900_000)),
-            factor(3, hotp::KIND, "Hardware token", None),
-        ],
-        codes: Some(CodesLeft { left: 9, total: 10, created_at: ago(39_000_000) }),
-        current_device: Some([1; 16].into()),
+    Access {
+        current: Some([1; 16].into()),
         devices: vec![
             device(1, firefox.clone(), "192.0.2.7", 0, &["Chat", "Wiki"]),
             device(2, safari.clone(), "2001:db8:85a3:8d3::/64", 900, &["Chat"]),
@@ -145,13 +136,37 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
         ],
         timeouts: SessionTimeouts::default(),
         trusted: vec![trusted(1, firefox, 2400), trusted(2, safari, 900_000)],
-        app_passwords: Some(vec![
+        app_passwords: vec![
             app_password("Calendar", &["calendar.example.org"], Some(-20_000_000), Some(240)),
             app_password("Backup script", &["wiki.example.org", "*.apps.example.org"], None, None),
             app_password("Old tablet", &["calendar.example.org"], Some(9_000), Some(10_000)),
-        ]),
+        ],
+        offers_app_passwords: true,
+    }
+}
+
+fn usual_account(flash: impl Into<FlashMessage>) -> Security {
+    let mut access = access();
+    access.devices.truncate(2);
+    access.trusted.clear();
+    access.app_passwords.truncate(1);
+    Security {
+        address: ADDRESS.to_owned(),
+        origin: "http://localhost:3000".to_owned(),
+        support: Some(SUPPORT.to_owned()),
+        signed_in_with: SignInMethod::Passkey,
+        level: 3,
+        flash: flash.into(),
+        methods: vec![
+            method(1, Authenticator::Synced, "iCloud Keychain", Some(2400)),
+            method(2, Authenticator::SecurityKey, "The blue key", Some(1_800_000)),
+            method(3, Authenticator::App, PHONE, Some(900_000)),
+        ],
+        suspended: Vec::new(),
+        tokens: Vec::new(),
+        codes: Some(CodesLeft { left: 8, total: 10, created_at: ago(39_000_000) }),
+        access,
         admin_tokens: Vec::new(),
-        events: events(),
         passkeys: Some(PasskeyDetails {
             user: "p9Qmdm3yT0mXcJ9mUuVZ1g".to_owned(),
             name: ADDRESS.to_owned(),
@@ -160,69 +175,90 @@ fn full_account(flash: impl Into<FlashMessage>) -> Overview {
     }
 }
 
-fn new_account(flash: impl Into<FlashMessage>) -> Overview {
-    let mut account = full_account(flash);
-    account.devices.truncate(1);
-    account.events.drain(..22);
-    Overview { level: 1, factors: Vec::new(), codes: None, trusted: Vec::new(), app_passwords: None, ..account }
+fn security(samples: &mut Samples) {
+    let usual = || usual_account(FlashMessage::default());
+    let after = |outcome: AccountOutcome| usual_account(FlashMessage::custom(&outcome));
+    let with_codes = |left| Security { codes: usual().codes.map(|all| CodesLeft { left, ..all }), ..usual() };
+    let with_methods =
+        |methods, signed_in_with, level| Security { methods, signed_in_with, level, codes: None, ..usual() };
+    let token = method(4, Authenticator::Token, "Hardware token", None);
+    let new_key = || method(5, Authenticator::Platform, "Windows Hello", None);
+    let mut with_new_key = usual();
+    with_new_key.methods.push(new_key());
+    let added = FlashMessage::from(Outcome::FactorAdded).with("name", "iCloud Keychain");
+    for (name, security) in [
+        ("usual", usual()),
+        ("mail-only", with_methods(Vec::new(), SignInMethod::Email, 1)),
+        ("token", with_methods(vec![token], SignInMethod::Code, 2)),
+        ("assigned-token", Security { tokens: vec!["TK0001".to_owned()], ..usual() }),
+        ("many-devices", Security { access: access(), admin_tokens: vec![admin_token()], ..usual() }),
+        ("unapproved-key", with_new_key),
+        ("suspended", Security { suspended: vec![new_key()], ..usual() }),
+        ("few-codes", with_codes(3)),
+        ("no-codes", with_codes(0)),
+        ("added", usual_account(added)),
+        ("key-verified", after(AccountOutcome::KeyVerified([1; 16].into()))),
+        ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
+        ("last-needed", usual_account(Refusal::SecondFactorNeeded)),
+        ("codes-renewed", usual_account(Outcome::CodesRenewed)),
+        ("too-many-renewals", usual_account(Refusal::TooManyRenewals { until: ago(-1800) })),
+    ] {
+        samples.add(format!("security-{name}"), Page::Security, || view! { <SecurityPage security now=at() /> });
+    }
+    let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));
+    for (name, flash) in [("ask", FlashMessage::default()), ("bad-name", bad_name)] {
+        let page = || view! { <RenameFactorPage id=[1; 16].into() name=PHONE.to_owned() flash now=at() /> };
+        samples.add(format!("rename-{name}"), Page::RenameFactor, page);
+    }
 }
 
-fn overview(samples: &mut Samples) {
-    let default_account = || full_account(FlashMessage::default());
-    let after = |outcome: AccountOutcome| full_account(FlashMessage::custom(&outcome));
-    let with_codes = |left, flash| Overview {
-        codes: default_account().codes.map(|all| CodesLeft { left, ..all }),
-        flash,
-        ..default_account()
-    };
-    let application = Some(("wiki.example.org".to_owned(), Page::Gate));
-    let factors = vec![factor(2, totp::KIND, "Authenticator app", Some(20))];
-    let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Authenticator app");
-    let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned()))
-        .with("factor", factors[0].record.id.to_string())
-        .with("name", "x".repeat(50));
-    let devices = default_account().devices[..1].to_vec();
-    for (name, account) in [
-        ("mail-only", new_account(FlashMessage::default())),
-        ("made", new_account(Outcome::AccountCreated)),
-        ("made-for-application", Overview { application, ..new_account(Outcome::AccountCreated) }),
-        ("first-factor", Overview { level: 2, factors, ..new_account(added) }),
-        ("usual", default_account()),
-        ("admin-token", Overview { admin_tokens: vec![admin_token()], ..default_account() }),
-        (
-            "unapproved-key",
-            Overview { factors: vec![factor(4, security_key::KIND, "New key", None)], ..default_account() },
-        ),
-        ("few-codes", with_codes(3, FlashMessage::default())),
-        ("one-code", with_codes(1, Outcome::RecoveryUsed.into())),
-        ("no-codes", with_codes(0, Outcome::RecoveryUsed.into())),
-        (
-            "suspended",
-            Overview { suspended: vec![factor(4, security_key::KIND, "Unknown key", None)], ..default_account() },
-        ),
-        ("renamed", after(AccountOutcome::FactorRenamed)),
-        ("bad-name", full_account(bad_name)),
-        ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
-        ("factor-gone", full_account(Refusal::NotEnrolled)),
-        ("last-needed", full_account(Refusal::SecondFactorNeeded)),
-        ("codes-renewed", full_account(Outcome::CodesRenewed)),
-        ("too-many-renewals", full_account(Refusal::TooManyRenewals { until: ago(-1800) })),
-        ("session-ended", after(AccountOutcome::SessionEnded)),
-        (
-            "trust-ended",
-            Overview { trusted: default_account().trusted.split_off(1), ..after(AccountOutcome::TrustRevoked) },
-        ),
-        ("app-password-removed", after(AccountOutcome::AppPasswordRemoved)),
-        ("no-app-passwords", Overview { app_passwords: Some(Vec::new()), ..default_account() }),
-        ("others-ended", Overview { devices, ..after(AccountOutcome::OtherSessionsEnded) }),
-        ("address-changed", after(AccountOutcome::AddressChanged("ada@example.net".to_owned()))),
+fn activity_and_profile(samples: &mut Samples) {
+    samples.add("activity", Page::Activity, || view! { <ActivityPage events=events() catalog=built_in(1) now=at() /> });
+    for (name, is_self_service, flash) in [
+        ("usual", true, FlashMessage::default()),
+        ("managed", false, FlashMessage::default()),
+        ("address-changed", true, FlashMessage::custom(&AccountOutcome::AddressChanged(ADDRESS.to_owned()))),
+        ("not-reserved", true, refused(Refusal::AddressNotReserved, "ada@example.net")),
     ] {
-        let page = || view! { <AccountPage account catalog=built_in(1) now=at() /> };
-        samples.add(format!("account-{name}"), Page::Account, page);
+        let profile = Profile {
+            address: ADDRESS.to_owned(),
+            user_name: "ada".to_owned(),
+            display_name: Some("Ada Lovelace".to_owned()),
+            created_at: ago(41_000_000),
+            may_change_address: is_self_service,
+            may_delete: is_self_service,
+            flash,
+        };
+        samples.add(format!("profile-{name}"), Page::Profile, || view! { <ProfilePage profile now=at() /> });
     }
-    let cards = enrolment_cards(&built_in(1), |_| None);
-    let page = || view! { <EnrolmentRequiredPage cards tokens=vec!["TK0001".to_owned()] session=account_session(1) is_recovery=false /> };
-    samples.add("account-required", Page::Account, page);
+}
+
+fn lost_device(samples: &mut Samples) {
+    let with = |methods: Vec<Method>| LostDevice {
+        new_key_needs_approval: methods.iter().any(Method::is_approved_key),
+        methods,
+        codes_left: 7,
+        is_confirmed: true,
+        has_fresh_key: false,
+        devices: access().devices[1..2].to_vec(),
+        app_passwords: Vec::new(),
+        support: Some(SUPPORT.to_owned()),
+        flash: FlashMessage::default(),
+        next: Page::Security,
+        return_address: None,
+    };
+    let all = || usual_account(FlashMessage::default()).methods;
+    let key = || method(1, Authenticator::SecurityKey, "The blue key", Some(900_000));
+    for (name, lost) in [
+        ("confirm", LostDevice { is_confirmed: false, ..with(all()) }),
+        ("several", with(all())),
+        ("only-key", LostDevice { flash: Outcome::RecoveryUsed.into(), next: Page::Gate, ..with(vec![key()]) }),
+        ("new-key", with(vec![key(), method(2, Authenticator::SecurityKey, "The red key", None)])),
+        ("token", with(vec![method(1, Authenticator::Token, "Hardware token", Some(900_000))])),
+        ("mail-only", LostDevice { devices: Vec::new(), ..with(Vec::new()) }),
+    ] {
+        samples.add(format!("lost-{name}"), Page::LostDevice, || view! { <LostDevicePage lost now=at() /> });
+    }
 }
 
 fn confirmations(samples: &mut Samples) {

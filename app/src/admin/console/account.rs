@@ -257,6 +257,7 @@ fn factors(forms: &Forms<'_>) -> AnyView {
             is_unconfirmed.then(|| t!("admin-factor-not-confirmed")),
             factor.confirmed_for_role.then(|| t!("admin-factor-confirmed")),
             factor.left.map(|left| t!("admin-factor-codes-left", count = left)),
+            factor.provider.as_ref().map(|provider| t!("admin-factor-provider", provider = provider)),
         ];
         let remove = may_support
             .then(|| forms.button("remove-factor", Some((&factor.id, &factor.name)), t!("admin-remove"), Kind::Quiet));

@@ -175,7 +175,7 @@ fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl Into
         view! {
             <Card>
                 {has_keys.then(|| view! { <Facts>{facts.collect_view()}</Facts> })}
-                <p><ButtonLink label=t!("admin-key-needed", "button") href=Page::SecurityKeys.path() kind=Kind::Outlined /></p>
+                <p><ButtonLink label=t!("admin-key-needed", "button") href=Page::Security.path() kind=Kind::Outlined /></p>
             </Card>
         }
     });

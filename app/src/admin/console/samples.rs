@@ -183,7 +183,8 @@ fn person() -> Person {
     let key = FactorView {
         id: id.clone(),
         kind: "security-key".into(),
-        name: "YubiKey".into(),
+        name: "Laptop".into(),
+        provider: Some("Windows Hello".into()),
         added_at: now(),
         last_used_at: None,
         left: None,
@@ -224,8 +225,13 @@ fn person() -> Person {
         older_events: 0,
     };
     let access = AccessVerdict::LevelTooLow { level: 3, reachable: 2 };
-    let applications =
-        vec![ApplicationVerdict { name: "wiki.example.org".into(), url: String::new(), access, needs_factor_by: None }];
+    let applications = vec![ApplicationVerdict {
+        name: "wiki.example.org".into(),
+        description: None,
+        url: String::new(),
+        access,
+        needs_factor_by: None,
+    }];
     let reasons = vec![Reason::FactorBlocked { factor: "totp".into() }, Reason::ApprovedKeyNeeded];
     let checked = Some(("git.example.org".into(), AccessVerdict::Allowed { level: 2 }));
     Person {

@@ -54,8 +54,7 @@ async fn load_page() -> UiResult {
     let codes = expect_context::<EmailCodes>();
     let state = request.state().await?;
     if state.must_enrol {
-        // The account page explains that a second factor is required first.
-        return Ok(Reply::redirect(Page::Account));
+        return Ok(Reply::redirect(Page::AddFactor));
     }
     if state.account().is_some() && !state.user().has_proved_address() {
         let form = RefusedForm::for_page(PAGE, Vec::new());
@@ -225,7 +224,7 @@ fn key_list(KeyList { keys, account, needs_gateway, .. }: KeyList, flash: &Flash
         <Card>
             <div class="key-step">
                 <h2>{t!("clients-ask")}</h2>
-                <p class="quiet">{if needs_gateway { t!("clients-ask-elsewhere") } else { t!("clients-ask-text") }}</p>
+                <p class="quiet">{if needs_gateway { t!("clients-ask-elsewhere", contact = contact()) } else { t!("clients-ask-text") }}</p>
                 <div class="actions">{form}{account.is_none().then(OtherAddress)}</div>
             </div>
             <div class="aside key-step">
@@ -256,9 +255,9 @@ fn suspension_notice(client: &Client, account: Option<UserId>) -> AnyView {
     let may_keep = account.is_some_and(|account| client.awaits_review_by(account));
     let reason = match client.suspended_by {
         _ if may_keep => t!("clients-suspended-review"),
-        Some(SuspensionCause::Report) => t!("clients-suspended-report"),
-        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion"),
-        None => t!("clients-suspended-disabled"),
+        Some(SuspensionCause::Report) => t!("clients-suspended-report", contact = contact()),
+        Some(SuspensionCause::Deletion) => t!("clients-suspended-deletion", contact = contact()),
+        None => t!("clients-suspended-disabled", contact = contact()),
     };
     let hidden = vec![(field!(Keep.client), client.id.to_string())];
     let keep = may_keep.then(

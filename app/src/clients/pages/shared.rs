@@ -64,7 +64,7 @@ pub fn refusal_note(flash: &FlashMessage, fields: CredentialFields, now: Timesta
         ClientRefusal::UnknownApiKey => NoteView::refused(message!("clients-no-such-key")),
         ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
         ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
-        ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here")),
+        ClientRefusal::GatewayRequired => NoteView::refused(message!("clients-not-issued-here", contact = contact())),
         ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
         ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
         ClientRefusal::KeyDisabled => NoteView::refused(message!("clients-key-disabled")),

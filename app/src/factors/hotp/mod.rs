@@ -3,6 +3,7 @@
 
 mod api;
 mod page;
+mod resync;
 mod service;
 
 use super::oath;
@@ -30,6 +31,18 @@ impl FactorModule for Hotp {
         }
     }
 
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { set_up: t!("hotp-label-use"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Token
+    }
+
+    fn add_action(&self) -> Option<String> {
+        Some(oath::add::begin_action::<Setting>())
+    }
+
     fn page(&self) -> Option<Page> {
         Some(Page::Hotp)
     }
@@ -44,6 +57,7 @@ impl FactorModule for Hotp {
 
     fn routes(&self, users: &Users) -> Routes {
         let api = api::routes().with_state(HotpService::new(users.clone()));
-        oath::page::routes::<Setting>(page::forms(), users).api(api)
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), users);
+        walkthrough.merge(oath::add::routes::<Setting>(users)).merge(resync::routes(users)).api(api)
     }
 }

@@ -21,6 +21,15 @@ pub(super) fn forms() -> Routes {
 
 impl OathPage for Setting {
     const PAGE: Page = Page::Hotp;
+    const ADD_PAGE: Page = Page::AddToken;
+
+    fn scan_message() -> Message {
+        Message::new(t!("hotp-scan-heading"), t!("hotp-scan-intro"))
+    }
+
+    fn enrolment_wording(self) -> CodeWording {
+        wording(self, message!("hotp-wrong-first"))
+    }
 
     fn success_message(outcome: Outcome) -> Option<Message> {
         Some(match outcome {
@@ -42,6 +51,10 @@ impl OathPage for Setting {
     fn view(status: HotpStatus, page: PageState) -> AnyView {
         view! { <HotpPage status page /> }.into_any()
     }
+}
+
+pub(super) fn wording(setting: Setting, wrong: Message) -> CodeWording {
+    CodeWording { format: setting.format(), wrong, bad_setting: message!("hotp-bad-setting") }
 }
 
 async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
@@ -74,7 +87,7 @@ fn HotpPage(status: HotpStatus, page: PageState) -> impl IntoView {
         HotpStatus::Pending(_) => message!("hotp-wrong-first"),
         _ => message!("hotp-wrong"),
     };
-    let wording = CodeWording { format: setting.format(), wrong, bad_setting: message!("hotp-bad-setting") };
+    let wording = wording(setting, wrong);
     let note = page.note(&status, &wording);
     // Show the error only on the form that was submitted.
     let sent = page.answer(&wording);
@@ -142,18 +155,25 @@ fn Settings(page: PageState) -> impl IntoView {
 /// The form for two consecutive codes (RFC 4226 §7.4).
 #[component]
 fn ResyncForm(answer: AnswerState, open: bool, autofocus: bool) -> impl IntoView {
-    let refused = answer.is_invalid;
-    let hint = code_hint(&answer, Some(t!("hotp-resync-try").into_any()));
     view! {
         <Disclosure summary=t!("hotp-resync") open>
             <p class="quiet">{t!("hotp-resync-text")}</p>
-            <PostForm once=true action=Resync::PATH class="stack">
-                <CodeField label=t!("hotp-resync-first") id="first-code" refused autofocus />
-                <CodeField label=t!("hotp-resync-second") id="next-code" name=field!(Resync.next_code) refused hint>
-                    <Submit label=t!("hotp-resync-now") kind=Kind::Outlined />
-                </CodeField>
-            </PostForm>
+            <ResyncFields action=Resync::PATH answer autofocus kind=Kind::Outlined />
         </Disclosure>
+    }
+}
+
+#[component]
+pub(super) fn ResyncFields(action: &'static str, answer: AnswerState, autofocus: bool, kind: Kind) -> impl IntoView {
+    let refused = answer.is_invalid;
+    let hint = code_hint(&answer, Some(t!("hotp-resync-try").into_any()));
+    view! {
+        <PostForm once=true action class="stack">
+            <CodeField label=t!("hotp-resync-first") id="first-code" refused autofocus />
+            <CodeField label=t!("hotp-resync-second") id="next-code" name=field!(Resync.next_code) refused hint>
+                <Submit label=t!("hotp-resync-now") kind />
+            </CodeField>
+        </PostForm>
     }
 }
 
@@ -182,4 +202,6 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         let setting = Setting { initial_count, resync_threshold: 10, ..Setting::default() };
         add(samples, &format!("hotp-{name}"), setting, flash);
     }
+    crate::factors::oath::add::samples::<Setting>(samples);
+    super::resync::samples(samples);
 }

@@ -1,5 +1,6 @@
 //! The service, page, forms and API types shared by TOTP and HOTP.
 
+pub(super) mod add;
 pub(crate) mod api;
 pub mod demo;
 pub(super) mod explanation;

@@ -2,6 +2,7 @@
 
 use super::demo::{DemoAuthenticator, browser_id, with_browser_id};
 use super::explanation::Explanation;
+use super::messages::CodeWording;
 use super::service::{OathService, OathSetting, Status};
 use crate::factors::recovery::after_setup;
 use crate::i18n::Message;
@@ -13,11 +14,20 @@ use postern_core::factor::Submission;
 use postern_core::metrics;
 use postern_core::model::{FactorKind, FactorState, Hint, NextAttempt, Refusal, Timestamp};
 
-const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
+pub(super) const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
 
 /// The parts of the page that differ between TOTP and HOTP.
 pub trait OathPage: OathSetting {
+    /// The page in the walkthrough.
     const PAGE: Page;
+    /// The page on which an account adds this kind.
+    const ADD_PAGE: Page;
+
+    /// Returns the heading and the instructions beside the QR code.
+    fn scan_message() -> Message;
+
+    /// Returns the error messages for the code that confirms an enrolment.
+    fn enrolment_wording(self) -> CodeWording;
 
     /// Returns the success message for a form submission.
     fn success_message(outcome: Outcome) -> Option<Message>;
@@ -30,10 +40,11 @@ pub trait OathPage: OathSetting {
 
 /// Context that tells the shared form handlers whether they are serving TOTP or HOTP.
 #[derive(Clone)]
-struct FormScope {
-    kind: FactorKind,
-    page: Page,
-    users: Users,
+pub struct FormScope {
+    pub kind: FactorKind,
+    /// The page that reports a correct code.
+    pub page: Page,
+    pub users: Users,
 }
 
 /// Adds the page route and the shared form routes to the factor-specific `forms`.
@@ -57,7 +68,6 @@ pub struct PageState {
     pub flash: FlashMessage,
     pub next_attempt: NextAttempt,
     pub now: Timestamp,
-    pub is_account: bool,
     pub next_step: Option<NextStep>,
     /// Present only for a visitor's confirmed factor.
     pub explanation: Option<Explanation>,
@@ -105,7 +115,6 @@ async fn load_page<S: OathPage>() -> UiResult {
         kind: S::KIND,
         flash,
         now: state.now,
-        is_account: state.account().is_some(),
         next_step: crate::ui::next_step(&request, &state, S::PAGE),
     };
     let content = S::view(service.status(&state)?, page);

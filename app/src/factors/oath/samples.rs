@@ -60,6 +60,13 @@ fn explanation(setting: impl OathPage) -> Explanation {
     Explanation { key, period, last_used: 1, current, window }
 }
 
+/// Returns an enrolment with a fixed secret.
+pub fn enrolment<S: OathPage>(setting: S) -> Enrolment<S> {
+    let state = setting.new_state(Secret::new(b"Hello!\xde\xad\xbe\xef".repeat(2)), "ada@example.org".to_owned());
+    let (_, provisioning) = S::read(&state, "Postern").expect("a valid state");
+    Enrolment { id: [1; 16].into(), setting, provisioning, expires_at: after(9 * 60) }
+}
+
 /// Adds a sample page. The keywords `choose`, `scan`, `several` and `account` in `name` select the user's state.
 pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: FlashMessage) {
     use FactorCardState::{Closed, Next, Passed};
@@ -70,8 +77,7 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
     let status = if name.contains("choose") {
         Status::None
     } else if name.contains("scan") {
-        let (_, provisioning) = S::read(&state, "Postern").expect("a valid state");
-        Status::Pending(Enrolment { id, setting, provisioning, expires_at: after(9 * 60) })
+        Status::Pending(enrolment(setting))
     } else {
         let names = [Some("Ada\u{2019}s phone"), name.contains("several").then_some("Spare phone")];
         Status::Enrolled(names.into_iter().flatten().map(factor).collect())
@@ -94,6 +100,6 @@ pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: Fl
     };
     let next_step = next_step_link(&cards, here);
     let explanation = (name.ends_with("-confirmed") && !is_account).then(|| explanation(setting));
-    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), is_account, next_step, explanation };
+    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), next_step, explanation };
     samples.add(name, here, || view! { <RailLayout cards session here>{S::view(status, page)}</RailLayout> });
 }

@@ -155,8 +155,8 @@ pub fn ConfirmedCard(
             let refused = page.flash.echoed(field).is_some();
             view! { <ManageForms kind=page.kind value refused remove_label /> }.into_any()
         }
-        // Multiple factors are managed on the account page.
-        None => view! { <p><ButtonLink label=t!("oath-change") href=Page::Account.path() kind=Kind::Outlined /></p> }
+        // Multiple factors are managed on the security page.
+        None => view! { <p><ButtonLink label=t!("oath-change") href=Page::Security.path() kind=Kind::Outlined /></p> }
             .into_any(),
     };
     view! {

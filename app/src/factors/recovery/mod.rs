@@ -62,7 +62,11 @@ impl FactorModule for RecoveryCodes {
         }
     }
 
-    /// Returns `false`, because recovery codes are created on the account page.
+    fn icon(&self) -> IconName {
+        IconName::FileText
+    }
+
+    /// Returns `false`, because recovery codes are created on the security page.
     fn can_add(&self, _count: usize) -> bool {
         false
     }

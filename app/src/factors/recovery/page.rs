@@ -1,5 +1,5 @@
 //! The page that shows new recovery codes once. The first set is created together with the first second factor, later
-//! ones from the account page.
+//! ones from the security page.
 
 use super::service::{NewRecoveryCodes, RecoveryCodeService};
 use crate::ui::prelude::*;
@@ -9,9 +9,9 @@ use postern_core::model::{FactorId, Refusal};
 
 pub fn routes(users: &Users) -> Routes {
     Routes::new()
-        .form::<GenerateCodes>(Page::Account, &[])
+        .form::<GenerateCodes>(Page::Security, &[])
         .with_summary(async |_: GenerateCodes| Ok(summary(t!("step-up-submit-recovery-codes"))))
-        .form::<ActivateCodes>(Page::Account, &[field!(ActivateCodes.set)])
+        .form::<ActivateCodes>(Page::Security, &[field!(ActivateCodes.set)])
         .with_summary(async |_: ActivateCodes| Ok(summary(t!("recovery-codes-saved"))))
         .provide(RecoveryCodeService::new(users.clone()))
 }
@@ -27,33 +27,37 @@ async fn generate_codes() -> UiResult {
 async fn activate_codes(set: Input) -> UiResult {
     let (request, service) = context::<RecoveryCodeService>()?;
     service.activate(&request.context, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
-    Ok(Reply::done(Outcome::CodesRenewed, Page::Account))
+    Ok(Reply::done(Outcome::CodesRenewed, Page::Security))
 }
 
 fn summary(label: String) -> ActionSummary {
     ActionSummary::new(t!("step-up-intro-recovery-codes"), label)
 }
 
-/// Responds to a completed enrolment: shows initial recovery codes if there are none, or redirects to the account page.
+/// Responds to a completed enrolment: shows initial recovery codes if there are none, or continues on the next page.
 pub(crate) async fn after_setup(request: &RequestContext, users: &Users, factor: FactorId) -> UiResult {
     // Reload, because the state cached for this request predates the new factor.
     let state = users.load_session_state(&request.context).await?;
     let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
     let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
-    metrics::best_effort("message", request.set_flash(Page::Account, &flash).await);
+    metrics::best_effort("message", request.set_flash(next_page(), &flash).await);
     if state.recovery_codes_left()?.is_none() {
-        // Best effort: the factor stays enrolled, and recovery codes can be generated later from the account page.
+        // Best effort: the factor stays enrolled, and recovery codes can be generated later from the security page.
         match show_new_codes(request, &RecoveryCodeService::new(users.clone()), Some(name.to_owned())).await {
             Ok(page) => return Ok(page),
             Err(UiError::Internal(error)) => _ = metrics::best_effort("recovery codes", Err::<(), _>(error)),
             Err(_) => {}
         }
     }
-    Ok(Reply::redirect(Page::Account))
+    Ok(Reply::redirect(next_page()))
 }
 
 async fn show_new_codes(request: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
-    let set = service.generate(&request.context).await?;
+    let set = if added.is_some() {
+        service.generate_after_enrolment(&request.context).await?
+    } else {
+        service.generate(&request.context).await?
+    };
     let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
     let page = view! { <RecoveryCodesPage set portal=site().name() origin=&site().origin address added /> };
     Ok(Reply::page(t!("recovery-codes-title"), &["copy.js", "save.js"], page))
@@ -70,6 +74,7 @@ fn RecoveryCodesPage(
     added: Option<String>,
 ) -> impl IntoView {
     let NewRecoveryCodes { codes, created_at, pending_set } = set;
+    let next = if added.is_some() { next_page() } else { Page::Security };
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let items =
@@ -79,10 +84,11 @@ fn RecoveryCodesPage(
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
-        None => view! { <p class="next-step"><ButtonLink label href=Page::Account.path() /></p> }.into_any(),
+        None => view! { <p class="next-step"><ButtonLink label href=next.path() /></p> }.into_any(),
     };
     view! {
-        <SingleColumn class="codes-page">
+        <CardPage class="codes-page">
+            <Emblem icon=IconName::FileText />
             <Heading title=t!("recovery-codes-heading") lede=lede />
             {pending_set.map(|_| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> })}
             <Card class="sheet">
@@ -98,19 +104,19 @@ fn RecoveryCodesPage(
                 <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
                 <div class="keeping">
                     <p class="copy" hidden=true data-copy="codes" data-copied=copied data-not-copied=not_copied>
-                        <button type="button" class="button outlined">{t!("recovery-codes-copy")}</button>
+                        <button type="button" class="button outlined small">{t!("recovery-codes-copy")}</button>
                         <span class="copy-said" role="status"></span>
                     </p>
                     <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
-                        <button type="button" class="button outlined">{t!("recovery-codes-download")}</button>
+                        <button type="button" class="button outlined small">{t!("recovery-codes-download")}</button>
                     </p>
                     <p hidden=true data-print="">
-                        <button type="button" class="button outlined">{t!("recovery-codes-print")}</button>
+                        <button type="button" class="button outlined small">{t!("recovery-codes-print")}</button>
                     </p>
                 </div>
             </Card>
             {next}
-        </SingleColumn>
+        </CardPage>
     }
 }
 

@@ -9,13 +9,18 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Result};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, generate_code_set};
 use postern_core::factor::{self, Submission};
-use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, SessionContext, Timestamp};
+use postern_core::model::{
+    EventKind, FactorId, FactorRecord, FactorStrength, Refusal, Secret, SessionContext, SessionHandle, Timestamp, User,
+};
 use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::hash_secret;
 
 /// Per-account rate limit on regenerating recovery codes, which costs ten Argon2 hashes.
 const REGENERATION_RATE_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
+
+/// How long after an enrolment its email also covers the first recovery codes. Hashing them may have to wait.
+const ENROLMENT_PERIOD: Duration = Duration::from_mins(1);
 
 /// A set of codes, to be shown once.
 #[derive(Debug)]
@@ -44,6 +49,20 @@ impl RecoveryCodeService {
     ///
     /// Fails if the account has no second factor, a step-up is needed, or the rate limit is hit.
     pub async fn generate(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+        self.generate_set(context, false).await
+    }
+
+    /// Like [`Self::generate`], in the request that has enrolled a second factor. A first set sends no email of its
+    /// own: the one about the factor mentions the codes, and its "This wasn't me" link suspends them too.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::generate`].
+    pub async fn generate_after_enrolment(&self, context: &SessionContext) -> Result<NewRecoveryCodes> {
+        self.generate_set(context, true).await
+    }
+
+    async fn generate_set(&self, context: &SessionContext, follows_enrolment: bool) -> Result<NewRecoveryCodes> {
         let state = self.users.load_session_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Check early to avoid needless hashing. The transaction checks again.
@@ -77,6 +96,7 @@ impl RecoveryCodeService {
                 record.state = current.write();
                 return Ok(Some(set_id));
             }
+            let is_notified = follows_enrolment && has_just_enrolled(user, context.session.handle, effects.now);
             assurance::add_factor(
                 user,
                 record(set_id, &state, effects.now),
@@ -84,7 +104,10 @@ impl RecoveryCodeService {
                 context.session.handle,
                 effects.now,
             );
-            effects.record(user, context, &KIND, &AccountChange::CodesRenewed)?;
+            effects.log(user, context, &KIND, EventKind::CodesRenewed)?;
+            if !is_notified {
+                effects.notify(user, context, &AccountChange::CodesRenewed)?;
+            }
             Ok(None)
         });
         let pending_set = pending_set.await?;
@@ -151,6 +174,12 @@ impl RecoveryCodeService {
         };
         self.users.verify_attempt(request, &KIND, &Submission::Recovery(&hashed), attempt, now).await
     }
+}
+
+/// Returns whether the session has proved a second factor that was enrolled a moment ago.
+fn has_just_enrolled(user: &User, session: SessionHandle, now: Timestamp) -> bool {
+    let proofs = user.proofs(session).iter().filter(|proof| proof.strength > FactorStrength::Mail);
+    proofs.filter_map(|proof| user.factor(proof.factor)?.confirmed_at).any(|at| now < at + ENROLMENT_PERIOD)
 }
 
 /// Returns the blocking pool's scheduling parameters for this user's hashing job.

@@ -30,6 +30,18 @@ impl FactorModule for Totp {
         }
     }
 
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { set_up: t!("totp-label-use"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Smartphone
+    }
+
+    fn add_action(&self) -> Option<String> {
+        Some(oath::add::begin_action::<Setting>())
+    }
+
     fn page(&self) -> Option<Page> {
         Some(Page::Totp)
     }
@@ -48,6 +60,7 @@ impl FactorModule for Totp {
 
     fn routes(&self, users: &Users) -> Routes {
         let api = api::routes().with_state(TotpService::new(users.clone()));
-        oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.skew)).api(api)
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.skew));
+        walkthrough.merge(oath::add::routes::<Setting>(users)).api(api)
     }
 }

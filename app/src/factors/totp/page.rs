@@ -11,19 +11,27 @@ use crate::ui::prelude::*;
 use postern_core::engine::Result;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{FactorState, Timestamp};
-use postern_core::rules::limits::MAX_APPS;
 
 /// Context with the number of time steps that are accepted before and after the current one.
 #[derive(Clone, Copy)]
 pub(super) struct Skew(pub u64);
 
 pub(super) fn forms() -> Routes {
-    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period), field!(Begin.app)];
+    let echoed = [field!(Begin.algorithm), field!(Begin.digits), field!(Begin.period)];
     Routes::new().form::<Begin>(Page::Totp, &echoed).with_summary(summarize_begin)
 }
 
 impl OathPage for Setting {
     const PAGE: Page = Page::Totp;
+    const ADD_PAGE: Page = Page::AddApp;
+
+    fn scan_message() -> Message {
+        Message::new(t!("totp-scan-heading"), t!("totp-scan-intro"))
+    }
+
+    fn enrolment_wording(self) -> CodeWording {
+        CodeWording { format: self.format(), wrong: message!("totp-wrong"), bad_setting: message!("totp-bad-setting") }
+    }
 
     fn success_message(outcome: Outcome) -> Option<Message> {
         Some(match outcome {
@@ -50,26 +58,23 @@ impl OathPage for Setting {
     }
 }
 
-/// Starts a TOTP enrolment. `app` is the name for an additional authenticator app.
 #[server(prefix = "/forms", endpoint = "totp/begin", protocol = HtmlForm)]
-pub(super) async fn begin(algorithm: Input, digits: Input, period: Input, app: Input) -> UiResult {
+pub(super) async fn begin(algorithm: Input, digits: Input, period: Input) -> UiResult {
     let (request, service) = context::<TotpService>()?;
     let setting = Setting::validate(algorithm.optional(), digits.number("digits")?, period.number("interval")?)?;
-    service.begin_named_enrolment(&request.context, setting, None, app.optional()).await?;
+    service.begin_enrolment(&request.context, setting, None).await?;
     Ok(Reply::redirect(Page::Totp))
 }
 
-async fn summarize_begin(form: Begin) -> UiResult<ActionSummary> {
-    Ok(ActionSummary::add_factor(t!("totp-label-set-up")).detail(t!("totp-another-name"), form.app.text()))
+async fn summarize_begin(_: Begin) -> UiResult<ActionSummary> {
+    Ok(ActionSummary::add_factor(t!("totp-label-set-up")))
 }
 
 #[component]
 fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
     // One countdown serves all authenticator apps; it is accurate unless their periods differ.
     let setting = status.setting();
-    let wrong = message!("totp-wrong");
-    let bad_setting = message!("totp-bad-setting");
-    let wording = CodeWording { format: setting.format(), wrong, bad_setting };
+    let wording = setting.enrolment_wording();
     let answer = page.answer(&wording);
     let note = page.note(&status, &wording);
     let secs = setting.period - page.now.unix_secs() % setting.period;
@@ -87,13 +92,10 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
                 _ => (t!("totp-several-heading"), None),
             };
             let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
-            let can_add = page.is_account && apps.len() < MAX_APPS;
-            let add = can_add.then(|| view! { <AddApp page=page.clone() number=apps.len() + 1 /> });
             let facts = apps.into_iter().map(|(record, app)| view! { <FactorFacts record setting=summary(app) /> });
             let card = view! {
                 <ConfirmedCard page name digits answer hint=hint() remove_label=t!("totp-remove-now")>
                     {facts.collect_view()}
-                    {add}
                 </ConfirmedCard>
             };
             (title, t!("totp-confirmed-intro"), card.into_any())
@@ -122,31 +124,13 @@ fn Settings(page: PageState) -> impl IntoView {
     }
 }
 
-#[component]
-fn AddApp(page: PageState, number: usize) -> impl IntoView {
-    let label = t!("totp-another-name");
-    let name = field!(Begin.app);
-    let value = page.value(name, format!("{} {number}", t!("totp-label-name")));
-    let refused = page.flash.echoed(name).is_some();
-    view! {
-        <Disclosure summary=t!("totp-another") open=refused>
-            <p class="quiet">{t!("totp-another-text")}</p>
-            <PostForm action=Begin::PATH>
-                <TextField label name value autocomplete="off" maxlength=40 refused autofocus=refused>
-                    <Submit label=t!("oath-show") kind=Kind::Outlined />
-                </TextField>
-            </PostForm>
-        </Disclosure>
-    }
-}
-
 fn summary(setting: Setting) -> String {
     t!("totp-setting", algorithm = setting.algorithm.name(), digits = setting.digits, period = setting.period)
 }
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::factors::oath::samples::{add, bad_setting, common, replayed, wrong};
+    use crate::factors::oath::samples::{add, common, replayed, wrong};
     use postern_core::model::Hint;
 
     let totp_cases =
@@ -158,9 +142,9 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         ("choose", FlashMessage::default()),
         ("confirmed", FlashMessage::default()),
         ("several", FlashMessage::default()),
-        ("another-name", bad_setting("name").with("app", "x".repeat(50))),
         ("scan-other-app", Outcome::OtherAppVerified.into()),
     ] {
         add(samples, &format!("account-totp-{name}"), Setting::default(), flash);
     }
+    crate::factors::oath::add::samples::<Setting>(samples);
 }

@@ -17,7 +17,7 @@ pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
 /// The name of the new key.
 #[derive(Deserialize, ToSchema)]
 struct BeginRegistration {
-    /// 1 to 40 characters, without control characters or bidirectional overrides. By default the portal chooses a name.
+    /// 1 to 40 characters, without control characters or bidirectional overrides. By default, the passkey provider.
     #[schema(
         pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Blue key"

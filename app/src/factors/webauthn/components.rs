@@ -4,7 +4,7 @@ use super::service::PasskeyDetails;
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
-use postern_core::model::{FactorId, Refusal, Timestamp};
+use postern_core::model::{FactorId, Timestamp};
 
 /// Returns the form that asks for a key at sign-in and step-up.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
@@ -23,10 +23,9 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         <ScriptNotes note origin=request.origin unsupported />
     };
     let form = view! {
-        <p>{t!("webauthn-challenge-text")}</p>
         <CeremonyForm action=request.action options=request.key_options ceremony="get">
             <TrustBrowser days=request.trust_days />
-            <Submit label=t!("webauthn-challenge") />
+            <Submit label=t!("webauthn-challenge") icon=IconName::Key />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
@@ -47,31 +46,43 @@ pub fn passkey_form(
     };
     let form = view! {
         <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
-            <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
+            <Submit label=t!("webauthn-passkey") icon=IconName::Key />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
 }
 
-/// Returns a form that registers a passkey under a generated name. `refusal` is the previous attempt's error.
-pub fn create_passkey_form(
-    refusal: Option<&Refusal>,
-    action: &'static str,
-    origin: &str,
-    now: Timestamp,
-) -> ChallengeForm {
-    let note = refusal.map(|refusal| describe(refusal, now, &KeyWording { key_name: None, in_challenge: false }));
+/// Returns a form that registers a passkey under a generated name. `flash` says how the previous attempt went.
+pub fn create_passkey_form(flash: &FlashMessage, action: String, origin: &str, now: Timestamp) -> ChallengeForm {
+    let note = match flash.outcome() {
+        Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("step-up-confirmed"))),
+        _ => flash.refusal().map(|refusal| describe(refusal, now, &KeyWording { key_name: None, in_challenge: false })),
+    };
     let banner = view! {
         <NoScript>{t!("passkey-no-scripts")}</NoScript>
         <ScriptNotes note origin registers=true />
-        <NoteTemplate when="cancelled-passkey" note=NoteView::refused(message!("passkey-cancelled")) />
     };
     let form = view! {
         <CeremonyForm action options="/api/v1/security-keys/registration" ceremony="create">
-            <Submit label=t!("passkey-create") />
+            <WithoutPasskey />
+            <Submit label=t!("passkey-create") icon=IconName::Key />
         </CeremonyForm>
     };
     ChallengeForm { note: banner.into_any(), form: form.into_any() }
+}
+
+/// An option that the script shows after a failure: some browsers cannot register a key without a PIN if a passkey is
+/// preferred.
+#[component]
+pub(super) fn WithoutPasskey() -> impl IntoView {
+    view! {
+        <p hidden=true data-without-passkey="">
+            <label class="tick">
+                <input type="checkbox" />
+                <span>{t!("webauthn-without-passkey")}</span>
+            </label>
+        </p>
+    }
 }
 
 /// The script that reads [`Passkeys`].
@@ -176,7 +187,7 @@ impl Wording for KeyWording {
     }
 
     fn locked(&self) -> Message {
-        message!("webauthn-locked")
+        message!("webauthn-locked", contact = contact())
     }
 
     fn gone(&self) -> Message {

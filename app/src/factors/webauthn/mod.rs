@@ -9,14 +9,14 @@ mod service;
 use async_trait::async_trait;
 
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use crate::ui::prelude::{FactorLabel, Page, Routes};
+use crate::ui::prelude::{FactorLabel, IconName, Page, Routes};
 use crate::users::{FactorMethod, Passed, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 
-pub use components::{PASSKEYS_SCRIPT, Passkeys, create_passkey_form, passkey_form};
+pub use components::{CeremonyForm, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form};
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
@@ -43,14 +43,12 @@ impl FactorModule for SecurityKey {
         }
     }
 
-    fn enrolment_label(&self) -> FactorLabel {
-        FactorLabel {
-            name: t!("passkey-label-name"),
-            summary: t!("passkey-label-summary"),
-            set_up: t!("passkey-create"),
-            continue_to: t!("passkey-label-continue"),
-            ..self.label()
-        }
+    fn account_label(&self) -> FactorLabel {
+        FactorLabel { name: t!("passkey-label-name"), requirement: t!("passkey-label-requirement"), ..self.label() }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Key
     }
 
     fn page(&self) -> Option<Page> {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::components::{CeremonyForm, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes};
+use super::components::{CeremonyForm, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, WithoutPasskey};
 use super::service::{Key, SecurityKeys, parse_id};
 use crate::factors::recovery::after_setup;
 use crate::i18n::Message;
@@ -58,11 +58,11 @@ async fn load_page() -> UiResult {
 async fn register(name: Input, answer: Input) -> UiResult {
     let (request, keys) = context::<SecurityKeys>()?;
     let users = expect_context::<Users>();
-    let name = checked_name(name.text())?;
+    let name = name.optional().map(checked_name).transpose()?;
     // Authorise before parsing: when a step-up is needed, the client script submits an empty response.
     users.check_may_add(&request.context, &*request.state().await?)?;
     let answer = RegistrationResponse::parse(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = keys.finish_registration(&request.context, &answer, Some(&name)).await?;
+    let key = keys.finish_registration(&request.context, &answer, name.as_deref()).await?;
     if request.context.is_signed_in() {
         return after_setup(&request, &users, key.id).await;
     }
@@ -197,25 +197,19 @@ fn SkipStep(overview: Page) -> impl IntoView {
 /// `count` is the number of keys that are already registered.
 fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
     let refused = rejected_name.is_some();
-    let number = count + 1;
     let fields = view! {
         <TextField
             label=t!("webauthn-name")
             name=field!(Register.name)
-            value=rejected_name.unwrap_or_else(|| t!("webauthn-suggestion", number = number))
+            value=rejected_name.unwrap_or_default()
             autocomplete="off"
             maxlength=40
             hint=t!("webauthn-name-hint")
+            presence=Presence::Optional
             refused
             autofocus=refused
         />
-        // Shown after a failure: some browsers cannot register a key without a PIN if a passkey is preferred.
-        <p hidden=true data-without-passkey="">
-            <label class="tick">
-                <input type="checkbox" />
-                <span>{t!("webauthn-without-passkey")}</span>
-            </label>
-        </p>
+        <WithoutPasskey />
         <div>
             <Submit label=t!("webauthn-register") kind=if count == 0 { Kind::Filled } else { Kind::Outlined } />
         </div>

@@ -102,8 +102,8 @@ impl SecurityKeys {
         Ok(options)
     }
 
-    /// Completes a security key registration. `name` overrides the name given at the start; if neither is set, a
-    /// default is generated.
+    /// Completes a security key registration. `name` overrides the name given at the start; if neither is set, the
+    /// key is named after its provider.
     ///
     /// For signed-in users, registration also counts as verification; otherwise adding the first key would lock the
     /// session out. Forging a response gains nothing, since the attacker could register their own key anyway. Anonymous
@@ -150,7 +150,7 @@ impl SecurityKeys {
                 user.record_proof(handle, Proof::new(id, strength, effects.now));
             }
             let elevated = Privileges::for_session(user, handle, effects.now).exceed(before);
-            effects.record(user, context, &KIND, &AccountChange::FactorAdded(name.clone()))?;
+            effects.record(user, context, &KIND, &AccountChange::enrolment(user, name.clone(), state.provider()))?;
             Ok(KeyAdded { id, name, elevated })
         });
         added.await
@@ -416,18 +416,19 @@ fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String>
     if keys.len() >= limits::max_keys(user.account.is_some()) {
         return Err(Refusal::TooManyKeys.into());
     }
-    Ok(name.map_or_else(|| default_name(&keys, new.form()), str::to_owned))
+    Ok(name.map_or_else(|| default_name(&keys, new), str::to_owned))
 }
 
-/// Returns the first unused name of the form `Security key 2`.
-fn default_name(keys: &[Key], form: KeyForm) -> String {
-    let name = |number: usize| match form {
-        KeyForm::Token => t!("webauthn-suggestion", number = number),
-        KeyForm::BuiltIn => t!("webauthn-suggestion-built-in", number = number),
-        KeyForm::Phone => t!("webauthn-suggestion-phone", number = number),
+/// Names a new key after its provider, or else after its form. A name that is taken gets the first free number from 2.
+fn default_name(keys: &[Key], new: &State) -> String {
+    let base = match (new.provider(), new.form()) {
+        (Some(provider), _) => provider.to_owned(),
+        (None, KeyForm::BuiltIn | KeyForm::Phone) => t!("webauthn-default-name", "passkey"),
+        (None, KeyForm::Token) => t!("webauthn-default-name"),
     };
-    let is_taken = |name: &String| keys.iter().any(|key| key.record.name == *name);
-    (1..=keys.len() + 1).map(name).find(|name| !is_taken(name)).unwrap_or_default()
+    let numbered = (2..=keys.len() + 1).map(|number| format!("{base} {number}"));
+    let is_free = |name: &String| keys.iter().all(|key| key.record.name != *name);
+    std::iter::once(base.clone()).chain(numbered).find(is_free).unwrap_or_default()
 }
 
 /// Parses a security key's factor ID. Malformed IDs are treated as unknown.

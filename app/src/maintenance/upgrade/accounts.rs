@@ -213,6 +213,7 @@ impl Accounts {
                 is_from_administrator,
                 issuer: None,
                 resent_by: None,
+                link_nonce: None,
             });
             let email = address_factor(&invitee.address, output.entropy.id(), output.as_of);
             let factors = vec![FactorRecord { last_used_at: None, ..email }];

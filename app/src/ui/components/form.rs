@@ -3,6 +3,7 @@
 
 use leptos::prelude::*;
 
+use super::icon::{Icon, IconName};
 use super::note::REFUSAL_ID;
 use super::text::with_addresses;
 use crate::ui::path::UPLOADS;
@@ -50,9 +51,11 @@ pub fn Submit(
     /// The name of the field that identifies this button in a form with several buttons.
     #[prop(optional, into)]
     name: Option<&'static str>,
+    #[prop(optional)] icon: Option<IconName>,
 ) -> impl IntoView {
     let value = name.map(|_| "1");
-    view! { <button type="submit" class=kind.class() aria-label=described name=name value=value>{label}</button> }
+    let content = with_icon(icon, label);
+    view! { <button type="submit" class=kind.class() aria-label=described name=name value=value>{content}</button> }
 }
 
 /// A link that looks like a button.
@@ -64,8 +67,13 @@ pub fn ButtonLink(
     /// The accessible name, if several links have the same `label`.
     #[prop(optional, into)]
     described: Option<String>,
+    #[prop(optional)] icon: Option<IconName>,
 ) -> impl IntoView {
-    view! { <a class=kind.class() href=with_return_address(&href) aria-label=described>{label}</a> }
+    view! { <a class=kind.class() href=with_return_address(&href) aria-label=described>{with_icon(icon, label)}</a> }
+}
+
+fn with_icon(icon: Option<IconName>, label: String) -> AnyView {
+    (icon.map(|name| view! { <Icon name /> }), label).into_any()
 }
 
 #[component]
@@ -106,17 +114,14 @@ pub fn ButtonForm(
     /// Whether to include an idempotency token to prevent double submission.
     #[prop(optional)]
     once: bool,
+    #[prop(optional)] icon: Option<IconName>,
 ) -> impl IntoView {
     let hidden =
         hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> }).collect_view();
-    let button = match described {
-        Some(described) => view! { <Submit kind=kind label=label described=described /> }.into_any(),
-        None => view! { <Submit kind=kind label=label /> }.into_any(),
-    };
     view! {
         <PostForm action=action class="one-button" once=once>
             {hidden}
-            {button}
+            <button type="submit" class=kind.class() aria-label=described>{with_icon(icon, label)}</button>
         </PostForm>
     }
 }

@@ -1,14 +1,20 @@
 //! Presentational components with plain props: none uses a store or a clock.
 
+mod card_page;
 mod form;
+mod icon;
 mod layout;
+mod monogram;
 mod note;
 mod progress;
 mod text;
 mod time;
 
+pub use card_page::*;
 pub use form::*;
+pub use icon::*;
 pub use layout::*;
+pub use monogram::*;
 pub use note::*;
 pub use progress::*;
 pub use text::*;

@@ -159,7 +159,7 @@ fn script_notes() -> [(&'static str, NoteKind, Message); 45] {
         ("offline", Refused, message!("vault-note-offline")),
         ("unconfirmed", Wait, message!("vault-note-unconfirmed")),
         ("busy", Wait, Message::new(t!("vault-note-busy"), t!("vault-note-busy", "text", span = "{span}"))),
-        ("full", Refused, message!("vault-note-full")),
+        ("full", Refused, message!("vault-note-full", contact = contact())),
         ("down", Refused, message!("vault-note-unavailable")),
         ("failed", Refused, message!("vault-note-failed")),
     ]

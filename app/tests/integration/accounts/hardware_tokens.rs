@@ -4,7 +4,7 @@ use std::process::Command;
 
 use postern_app::admin::{self, AdminRefusal, TokenImportReport};
 use postern_core::engine::Result;
-use postern_core::model::{Refusal, Secret};
+use postern_core::model::{FactorId, Refusal, Secret};
 
 use super::setup::{BOB, MINUTE, email_account, hotp, totp};
 use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
@@ -33,7 +33,7 @@ async fn import(app: &TestApp, file: &str, password: &str) -> admin::Result<Toke
     app.portal.admin.import_tokens(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
 }
 
-async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<String> {
+async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<FactorId> {
     user.app.portal.hardware_tokens.confirm(&user.context, serial, &code(first), &code(second)).await
 }
 

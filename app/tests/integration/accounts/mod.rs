@@ -17,6 +17,7 @@ mod from_session;
 mod gate;
 mod grants;
 mod hardware_tokens;
+mod invitation_links;
 mod invitations;
 mod issuers;
 mod keys;

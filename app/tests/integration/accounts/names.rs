@@ -68,3 +68,15 @@ async fn owner_is_notified_once_when_security_key_becomes_backup_eligible() {
     let kinds: Vec<FactorKind> = ada.enrolled().await;
     assert!(kinds.contains(&security_key::KIND));
 }
+
+#[tokio::test]
+async fn key_that_became_backup_eligible_does_not_suppress_the_alert_about_a_new_browser() {
+    let app = TestApp::open().await;
+    let (_, mut key) = with_key(&app).await;
+    key.backup = BACKUP_ELIGIBLE | BACKED_UP;
+    let browser = app.visitor().await;
+    let emails = app.notifications_sent_by(browser.sign_in_with_passkey(&mut key)).await;
+    assert_eq!(emails.len(), 2, "{emails:?}");
+    assert!(emails[0].subject.expose().contains("new browser"), "{emails:?}");
+    assert!(emails[1].subject.expose().ends_with("can now be synced"), "{emails:?}");
+}

@@ -6,13 +6,13 @@ use postern_app::email::CodeForm;
 use postern_app::ui::path::Page;
 use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
-use postern_core::model::{BrowserName, Email, Language, Refusal};
+use postern_core::model::{BrowserName, Email, Language, Refusal, Secret};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
     BOB, MINUTE, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code};
 use postern_app::i18n;
 use postern_app::i18n::Locale;
 
@@ -48,6 +48,22 @@ async fn account_creation_notifies_owner() {
     let visitor = with_firefox(app.visitor().await);
     let action = async { Ok::<_, postern_core::engine::UseCaseError>(visitor.sign_in(ADA).await.level().await) };
     Box::pin(assert_notifies(&visitor, action, &["Your account was created"])).await;
+}
+
+#[tokio::test]
+async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_operator() {
+    let app = TestApp::open().await;
+    let ada = with_firefox(email_account(&app).await);
+    let keys = &app.portal.security_keys;
+    let options = serde_json::to_value(keys.begin_registration(&ada.context, None).await.done()).expect("JSON");
+    let bitwarden = 0xd548_826e_79b4_db40_a3d8_1111_6f7e_8349_u128.to_be_bytes();
+    let answer = Authenticator::new(1).create(&options, ORIGIN, |draft| draft.aaguid = bitwarden);
+    let answer = security_key::RegistrationResponse::parse(&answer.to_string()).expect("a response");
+    let register = Box::pin(keys.finish_registration(&ada.context, &answer, Some("Laptop")));
+    assert_notifies(&ada, register, &["Laptop", "Passkey provider (not verified): Bitwarden"]).await;
+    let account = app.portal.admin.account(&ADA).await.expect("an account");
+    let key = account.factors.iter().find(|factor| factor.name == "Laptop").expect("the key");
+    assert_eq!(key.provider.as_deref(), Some("Bitwarden"));
 }
 
 #[tokio::test]
@@ -87,7 +103,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     assert_notifies(
         &ada,
         Box::pin(ada.try_register(&mut Authenticator::new(1))),
-        &["A factor was added to your account", "Security key 1"],
+        &["A factor was added to your account", "Security key"],
     )
     .await;
 }
@@ -189,9 +205,8 @@ async fn recovery_code_notification_states_remaining_count() {
     let app = TestApp::open().await;
     let (_, _, codes) = with_recovery_codes(&app).await;
     let visitor = with_firefox(app.visitor().await);
-    let mut emails = app.notifications_sent_by(visitor.sign_in_with(ADA, &recovery(&codes[0]))).await;
-    emails.retain(|email| email.subject.expose().contains("recovery code"));
-    assert_eq!(emails.len(), 1);
+    let emails = app.notifications_sent_by(visitor.sign_in_with(ADA, &recovery(&codes[0]))).await;
+    assert_eq!(emails.len(), 1, "the new browser gets no email of its own");
     assert_mentions(&visitor, &emails[0], &["A recovery code was used", "You have 9 codes left."]);
     let secret = codes[0].replace('-', "");
     let content = format!("{}{}", emails[0].text.expose(), emails[0].html.expose()).replace('-', "");
@@ -213,6 +228,40 @@ async fn notification_of_new_recovery_codes_omits_the_codes() {
 }
 
 #[tokio::test]
+async fn first_recovery_codes_that_do_not_follow_an_enrolment_at_once_are_notified() {
+    let app = TestApp::open().await;
+    let ada = with_firefox(with_totp(&app).await.0);
+    app.advance(MINUTE);
+    let generate = Box::pin(app.portal.recovery_codes.generate_after_enrolment(&ada.context));
+    assert_notifies(&ada, generate, &["You have new recovery codes"]).await;
+}
+
+#[tokio::test]
+async fn address_that_is_both_current_and_former_gets_one_email_about_a_deletion() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    ada.change_address(BOB).await;
+    ada.change_address(ADA).await;
+    let emails = app.notifications_sent_by(async { app.portal.accounts.delete(&ada.context, ADA, true).await.done() });
+    let mut to: Vec<_> = emails.await.iter().map(|email| email.to.to_string()).collect();
+    to.sort();
+    assert_eq!(to, [ADA, BOB]);
+}
+
+#[tokio::test]
+async fn assigned_token_is_announced_with_a_link_to_the_security_page() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    email_account(&app).await;
+    let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
+    admin.import_tokens(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
+    let emails = app.notifications_sent_by(async { admin.assign_token("TK1", Some(&ADA)).await.done() }).await;
+    assert_eq!(emails.len(), 1, "{emails:?}");
+    let link = format!("{ORIGIN}{}", Page::Security);
+    assert!(emails[0].text.expose().lines().any(|line| line == link), "{}", emails[0].text.expose());
+}
+
+#[tokio::test]
 async fn cloned_key_at_sign_in_notifies_owner() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
@@ -229,7 +278,7 @@ async fn cloned_key_at_sign_in_notifies_owner() {
     assert_mentions(
         &visitor,
         &emails[0],
-        &["A security key of your account may have been copied", "Security key 1", "ticket="],
+        &["A security key of your account may have been copied", "Security key", "ticket="],
     );
 }
 

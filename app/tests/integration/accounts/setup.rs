@@ -78,6 +78,15 @@ pub fn link_token_in(email: &Email) -> Option<String> {
     text.lines().find_map(|line| line.strip_prefix("https://door.example.org/not-me?ticket=")).map(str::to_owned)
 }
 
+/// Returns the token of the link in the latest invitation.
+pub async fn invitation_token(app: &TestApp) -> String {
+    let token_in = |email: &Email| {
+        let mut lines = email.text.expose().lines();
+        lines.find_map(|line| line.strip_prefix("https://door.example.org/invitation?ticket=")).map(str::to_owned)
+    };
+    app.emails().await.iter().rev().find_map(token_in).expect("an invitation")
+}
+
 /// Returns the most recently emailed "This wasn't me" link token.
 pub async fn ticket(app: &TestApp) -> String {
     app.notifications().await.iter().rev().find_map(link_token_in).expect("a link in an email")
@@ -125,6 +134,10 @@ impl Visitor {
         let mut next = self.app.visitor().await;
         next.context.browser = self.context.browser.clone();
         next
+    }
+
+    pub async fn accept_invitation(&self, token: &str) -> Result<SignedIn> {
+        self.app.portal.sign_in.accept_invitation(&self.context, token).await
     }
 
     pub async fn request_sign_in(&self, address: &str) -> Result<SendReceipt> {

@@ -103,6 +103,19 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 }
 
 #[tokio::test]
+async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
+    let app = TestApp::open().await;
+    app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
+    let email = app.email().await;
+    let ticket = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
+    let before = backup(&app).await;
+    app.portal.sign_in.accept_invitation(&app.person().await.context, ticket).await.expect("a session");
+    let (restored, _) = restore(&app, &before, Arc::default()).await;
+    assert!(restored.portal.sign_in.read_invitation(ticket).await.is_err());
+    restored.account(ADA).await;
+}
+
+#[tokio::test]
 async fn restore_invalidates_recovery_links() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;

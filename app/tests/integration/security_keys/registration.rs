@@ -24,7 +24,7 @@ async fn registration_stores_credential_without_raising_level() {
     let mut key = Authenticator { transports: vec!["usb", "nfc"], backup: BACKUP_ELIGIBLE, ..Authenticator::new(1) };
     let options = visitor.start_registration().await;
     let added = done(visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await);
-    assert_eq!(added.name, "Security key 1");
+    assert_eq!(added.name, "Security key");
     let [stored] = <[_; 1]>::try_from(visitor.keys().await).expect("one key");
     assert_eq!(stored.record.id, added.id);
     assert!(stored.record.confirmed_at.is_some() && stored.record.last_used_at.is_none());
@@ -343,6 +343,24 @@ async fn key_can_be_registered_again_only_after_removal() {
     let second = visitor.register(&mut key).await;
     assert_ne!(first, second);
     visitor.sign_in(&mut key).await;
+}
+
+#[tokio::test]
+async fn key_is_named_after_provider_or_form_and_numbered_only_if_name_is_taken() {
+    let google = 0xea9b_8d66_4d01_1d21_3ce4_b6b4_8cb5_75d4_u128.to_be_bytes();
+    let cases = [
+        (google, "internal", "Google Password Manager"),
+        ([0; 16], "usb", "Security key"),
+        ([7; 16], "internal", "Passkey"),
+        (google, "hybrid", "Google Password Manager 2"),
+        ([0; 16], "hybrid", "Passkey 2"),
+        ([7; 16], "nfc", "Security key 2"),
+    ];
+    let visitor = Visitor::start().await;
+    for (seed, (aaguid, transport, name)) in (1..).zip(cases) {
+        let mut key = Authenticator { transports: vec![transport], ..Authenticator::new(seed) };
+        assert_eq!(done(visitor.try_register(&mut key, |draft| draft.aaguid = aaguid).await).name, name);
+    }
 }
 
 #[tokio::test]

@@ -172,8 +172,7 @@ async fn backup_eligibility_can_be_gained_but_not_lost() {
 }
 
 #[tokio::test]
-async fn newly_synced_key_is_accepted_when_logging_event_fails() {
-    let mut successes_with_failure = 0;
+async fn newly_synced_key_is_accepted_and_recorded_together_or_not_at_all() {
     for calls in 0..50 {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
@@ -187,10 +186,9 @@ async fn newly_synced_key_is_accepted_when_logging_event_fails() {
         visitor.app.store.set_down(false);
         assert_eq!(accepted, visitor.keys().await[0].state.backed_up, "failure after {calls} store calls");
         if ran_without_failure {
-            assert!(successes_with_failure > 0, "no store call follows the commit");
+            assert!(accepted && calls > 0);
             return;
         }
-        successes_with_failure += u32::from(accepted);
     }
     panic!("more than 50 store calls");
 }

@@ -96,7 +96,7 @@ pub enum AccountsCommand {
     ApproveKey {
         #[command(flatten)]
         account: Account,
-        /// The key's fingerprint, as shown on the user's account page
+        /// The key's fingerprint, as shown on the user's Security page
         fingerprint: String,
     },
     /// Removes one second factor and ends the sessions that used it

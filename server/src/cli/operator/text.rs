@@ -235,6 +235,7 @@ fn factor(factor: &FactorView) -> String {
     let details = [
         Some(format!("id {}", factor.id)),
         factor.fingerprint.as_ref().map(|fingerprint| format!("fingerprint {fingerprint}")),
+        factor.provider.as_ref().map(|provider| format!("claims to be from {}", sanitize(provider))),
         factor.needs_approval.then(|| "not approved".to_owned()),
         factor.confirmed_for_role.then(|| "confirmed for the role".to_owned()),
         factor.suspended.then(|| "suspended".to_owned()),
@@ -298,7 +299,7 @@ fn reason_text(reason: &Reason) -> String {
             "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
         }
         Reason::FactorsSuspended => {
-            "factors are suspended after a report. The owner reviews them on the account page.".to_owned()
+            "factors are suspended after a report. The owner reviews them on the Security page.".to_owned()
         }
         Reason::ApprovedKeyNeeded => {
             "level 3 needs an approved key. Run `postern accounts approve-key` once the owner has added one.".to_owned()
@@ -398,6 +399,7 @@ mod tests {
         let factor = FactorView {
             kind: "totp".to_owned(),
             name: "\u{1b}[2Jphone\n".to_owned(),
+            provider: None,
             added_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: None,
             left: None,

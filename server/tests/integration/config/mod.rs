@@ -275,6 +275,12 @@ fn secrets_are_redacted_from_output_and_errors() {
 }
 
 #[test]
+fn dark_logo_requires_logo() {
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../public/favicon.svg");
+    assert!(load_error(&[("POSTERN_PORTAL_LOGO_DARK_FILE", file)]).starts_with("portal.logo_file (default): required"));
+}
+
+#[test]
 fn admin_requires_both_user_and_strong_password_hash() {
     let defaults = load(&[]).expect("valid defaults");
     assert!(defaults.admin.is_none() && defaults.metrics_address.is_none() && defaults.gateway_key.is_none());

@@ -10,6 +10,7 @@ use crate::http::helpers::enrol_totp;
 pub const ADA: &str = "ada.byron@example.org";
 pub const GRACE: &str = "grace.hopper@example.org";
 
+pub const SECURITY: &str = "/account/security";
 pub const PASSKEY_OFFER: &str = "/account/passkey";
 
 pub mod forms {
@@ -114,18 +115,18 @@ pub async fn pass_totp_step(browser: &mut Browser, page: &TestResponse, code: &s
 
 /// Returns whether a response redirects to a page that follows a completed sign-in.
 pub fn completes_sign_in(response: &TestResponse) -> bool {
-    matches!(response.location().as_deref(), Some("/account" | PASSKEY_OFFER))
+    matches!(response.location().as_deref(), Some("/account" | "/account/lost" | PASSKEY_OFFER))
 }
 
 pub async fn decline_passkey(browser: &mut Browser, offer: &TestResponse) -> TestResponse {
     offer.page(200, "Sign in faster with a passkey");
-    browser.open(&offer.attribute("main .actions a", "href").expect("a link")).await
+    browser.open(&offer.attribute("main .links a", "href").expect("a link")).await
 }
 
 /// Returns a new browser signed in with only an email code, creating the account if necessary.
 pub async fn signed_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
-    pass_email_step(app, &mut browser, address).await.page(200, "Your account");
+    pass_email_step(app, &mut browser, address).await.page(200, "Your applications");
     browser
 }
 
@@ -153,7 +154,7 @@ impl Owner {
         let mut browser = pending_sign_in(app, address).await;
         let page = browser.open("/sign-in?with=totp").await;
         let code = self.next_code(app);
-        pass_totp_step(&mut browser, &page, &code).await.page(200, "Your account");
+        pass_totp_step(&mut browser, &page, &code).await.page(200, "Your applications");
         browser
     }
 
@@ -173,8 +174,8 @@ pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
 }
 
 pub async fn session_count(browser: &mut Browser) -> usize {
-    let page = browser.open("/account").await;
-    page.page(200, "Your account");
+    let page = browser.open(SECURITY).await;
+    page.page(200, "Security");
     1 + page.attributes(&format!("form[action='{}'] input[name='device']", forms::SIGN_OUT_DEVICE), "value").len()
 }
 
@@ -198,6 +199,12 @@ pub async fn factor_id(browser: &mut Browser, kind: &str) -> String {
     found.and_then(|factor| factor["id"].as_str()).expect("an id").to_owned()
 }
 
+/// Opens the page that renames the account's authenticator app.
+pub async fn open_rename_page(browser: &mut Browser) -> TestResponse {
+    let id = factor_id(browser, "totp").await;
+    browser.open(&format!("/account/rename?factor={id}")).await
+}
+
 /// Returns the session id in `Set-Cookie`, if any.
 pub fn issued_session_id(response: &TestResponse) -> Option<String> {
     let cookies = response.cookies();
@@ -211,7 +218,7 @@ pub fn issued_session_id(response: &TestResponse) -> Option<String> {
 
 /// Generates and activates ten new recovery codes, and returns them.
 pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
-    let page = browser.open("/account").await;
+    let page = browser.open(SECURITY).await;
     let result_page = browser.post(&page, forms::NEW_CODES, &[]).await;
     result_page.page(200, "Save your recovery codes");
     let codes = result_page.texts("#codes code");

@@ -82,7 +82,7 @@ on_each_store! {
         pass_email_step(&app, &mut other, ADA).await.page(200, "Confirm your second factor");
         let code = owner.next_code(&app);
         let page = other.open("/sign-in").await;
-        pass_totp_step(&mut other, &page, &code).await.page(200, "Your account");
+        pass_totp_step(&mut other, &page, &code).await.page(200, "Your applications");
         assert_ne!(other.device(), Some(device.as_str()), "it is renewed at each sign-in");
         // Emails are sent in order, so receiving the next notification proves that the last sign-in sent none.
         app.advance(721);
@@ -109,7 +109,7 @@ on_each_store! {
             pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
             let code = owner.next_code(&app);
             let page = browser.open("/sign-in").await;
-            pass_totp_step(&mut browser, &page, &code).await.page(200, "Your account");
+            pass_totp_step(&mut browser, &page, &code).await.page(200, "Your applications");
             sign_in_count += 1;
             crate::http::accounts::wait_for_emails(&app, ADA, NEW_BROWSER_SUBJECT, initial_count + sign_in_count).await;
         }
@@ -169,7 +169,7 @@ async fn known_browser_remembers_address_until_told_to_forget_it() {
     assert!(!browser.cookies["__Host-postern-address"].contains("ada"));
     app.advance(13 * 3600);
     assert_eq!(prefilled_address(&mut browser).await, ADA);
-    pass_email_step(&app, &mut browser, GRACE).await.page(200, "Your account");
+    pass_email_step(&app, &mut browser, GRACE).await.page(200, "Your applications");
     browser.post_form(forms::SIGN_OUT, &[]).await;
     assert_eq!(prefilled_address(&mut browser).await, GRACE);
     let page = browser.open("/sign-in").await;
@@ -184,7 +184,7 @@ async fn address_is_not_shown_to_browser_that_account_has_forgotten() {
     let mut other = owner.sign_in_again(&app, ADA).await;
     other.post_form(forms::SIGN_OUT, &[]).await;
     assert_eq!(prefilled_address(&mut other).await, ADA);
-    assert!(owner.browser.open("/account").await.attribute("a[href='/account/sessions']", "href").is_some());
+    assert!(owner.browser.open("/account/security").await.attribute("a[href='/account/sessions']", "href").is_some());
     let page = owner.browser.open("/account/sessions").await;
     owner.browser.submit(&page, forms::END_OTHERS, &[]).await;
     assert_eq!(prefilled_address(&mut other).await, "");

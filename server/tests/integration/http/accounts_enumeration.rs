@@ -80,7 +80,10 @@ async fn store_with_accounts() -> Arc<RecordingStore> {
         let mut browser = portal.browser().await;
         let page = browser.open("/sign-in").await;
         let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
-        browser.submit(&page, forms::CHECK, &[("code", &portal.next_code().await)]).await.page(200, "Your account");
+        browser
+            .submit(&page, forms::CHECK, &[("code", &portal.next_code().await)])
+            .await
+            .page(200, "Your applications");
         if address == ADA {
             let code = begin_totp(&mut browser).await.code_at(portal.now());
             assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);

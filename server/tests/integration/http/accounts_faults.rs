@@ -161,7 +161,7 @@ async fn redis_outage_during_sign_in_consumes_no_code() {
     until("the store is back", async || at_totp_step.get("/sign-in").await.status == 200).await;
     assert_eq!(session_count(&mut owner.browser).await, 1, "no session was created");
     let page = at_totp_step.open("/sign-in").await;
-    pass_totp_step(&mut at_totp_step, &page, &totp).await.page(200, "Your account");
+    pass_totp_step(&mut at_totp_step, &page, &totp).await.page(200, "Your applications");
     let page = at_email_step.open("/sign-in").await;
     at_email_step.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
     assert_eq!(session_count(&mut owner.browser).await, 2);

@@ -68,8 +68,8 @@ fn assert_rejected(response: &TestResponse, context: &str) {
 /// Returns the account's factors, session count and details.
 async fn account_state(browser: &mut Browser) -> (Vec<Value>, usize, String) {
     let factors = factors(browser).await;
-    let page = browser.open("/account").await;
-    (factors, session_count(browser).await, page.texts(".facts").concat())
+    let page = browser.open("/account/profile").await;
+    (factors, session_count(browser).await, page.texts(".item-words").concat())
 }
 
 on_each_store! {
@@ -146,7 +146,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut ada = Owner::sign_up(&app, ADA).await;
         let other = ada.sign_in_again(&app, ADA).await;
-        let page = ada.browser.open("/account").await;
+        let page = ada.browser.open("/account/security").await;
         let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let id = factor_id(&mut ada.browser, "totp").await;
         let mut grace = Owner::sign_up(&app, GRACE).await;

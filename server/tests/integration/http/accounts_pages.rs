@@ -49,9 +49,14 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, ADA).await;
         let id = factor_id(&mut owner.browser, "totp").await;
         let browser = &mut owner.browser;
-        assert_page(browser, "/account", "Your account").await;
+        assert_page(browser, "/account", "Your applications").await;
         assert_page(browser, &format!("/account/remove?factor={id}"), "Remove").await;
-        assert_page(browser, "/account/sessions", "End all other sessions").await;
+        assert_page(browser, "/account/sessions", "Sign out all other devices").await;
+        assert_page(browser, "/account/security", "Security").await;
+        assert_page(browser, "/account/activity", "Activity").await;
+        assert_page(browser, "/account/profile", "Profile").await;
+        assert_page(browser, "/account/lost", "Lost a phone or key?").await;
+        assert_page(browser, &format!("/account/rename?factor={id}"), "Rename").await;
         assert_page(browser, "/account/address", "Change your email address").await;
         assert_page(browser, "/account/delete", "Delete your account?").await;
         assert_page(browser, "/account/app-password", "Create an app password").await;
@@ -62,8 +67,8 @@ on_each_store! {
         }
         assert_redirects(browser, "/sign-in", "/account").await;
         assert_redirects(browser, "/account/keep", "/account").await;
-        assert_redirects(browser, "/account/remove", "/account").await;
-        assert_redirects(browser, "/account/remove?factor=x", "/account").await;
+        assert_redirects(browser, "/account/remove", "/account/security").await;
+        assert_redirects(browser, "/account/remove?factor=x", "/account/security").await;
         for form in [forms::NEW_CODES, forms::EXPORT] {
             let response = browser.post_form(form, &[]).await;
             assert_eq!(response.status, 200);
@@ -79,7 +84,7 @@ on_each_store! {
         browser.get("/").await;
         assert_page(&mut browser, "/sign-in", "Sign in").await;
         assert_page(&mut browser, "/account/keep", "Save to an account").await;
-        for path in ["/account", "/account/remove", "/account/sessions", "/account/address", "/account/delete", "/account/app-password", "/step-up"] {
+        for path in ["/account", "/account/security", "/account/activity", "/account/profile", "/account/lost", "/account/rename", "/account/remove", "/account/sessions", "/account/address", "/account/delete", "/account/app-password", "/step-up"] {
             assert_redirects(&mut browser, path, "/sign-in").await;
         }
         request_sign_in_code(&app, &mut browser, ADA).await;
@@ -100,7 +105,7 @@ on_each_store! {
         reader.get("/").await;
         let page = assert_page(&mut reader, &path, "Was this you?").await;
         assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from the operator of this portal."), "{}", page.text());
-        owner.browser.get("/account").await.page(200, "Your account");
+        owner.browser.get("/account").await.page(200, "Your applications");
         let result_page = reader.submit(&page, "/forms/not-me", &[]).await;
         assert!(result_page.text().contains("One session and all sign-ins in progress were ended."), "{}", result_page.text());
         owner.browser.get("/account").await.page(401, "You are signed out");
@@ -112,10 +117,10 @@ on_each_store! {
     async fn sign_in_page_mentions_sign_up_only_when_enabled(backend: Backend) {
         let app = TestApp::open(backend).await;
         let page = app.browser().open("/sign-in").await;
-        assert!(page.text().contains("No account yet? Signing in creates one."), "{}", page.text());
+        assert!(page.text().contains("Sign in or sign up"), "{}", page.text());
         let closed = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "closed")]).await;
         let page = closed.browser().open("/sign-in").await;
-        assert!(!page.text().contains("No account yet? Signing in creates one."), "{}", page.text());
+        assert!(!page.text().contains("Sign in or sign up"), "{}", page.text());
     }
 
     async fn code_page_shows_full_address_and_allows_changing_it(backend: Backend) {

@@ -33,7 +33,7 @@ async fn create_owner(app: &TestApp) -> (Owner, OwnerData) {
     let mut secrets = vec![owner.phone.secret().to_owned()];
     let mut device = String::new();
     for browser in [&mut owner.browser, &mut other] {
-        let page = browser.open("/account").await;
+        let page = browser.open("/account/security").await;
         device = page.attribute("input[name='device']", "value").expect("a handle");
         secrets.extend([device.clone(), browser.session_id().to_owned()]);
         secrets.push(browser.device().expect("a device cookie").to_owned());

@@ -37,7 +37,7 @@ on_each_store! {
     async fn recovery_codes_appear_only_in_the_form_response(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         let response = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
         response.page(200, "Save your recovery codes");
         assert!(response.location().is_none() && response.cookies().is_empty());
@@ -48,7 +48,7 @@ on_each_store! {
         assert!(codes.iter().all(|code| code.len() == 24 && code.matches('-').count() == 4), "{codes:?}");
 
         assert_no_code(&codes, &app.dump_store(), "the store");
-        for path in ["/account", "/", "/step-up", "/account"] {
+        for path in ["/account/security", "/", "/step-up", "/account"] {
             let page = owner.browser.open(path).await;
             assert_no_code(&codes, format!("{page:?}").as_bytes(), path);
         }
@@ -72,17 +72,18 @@ on_each_store! {
         let page = browser.open("/account").await;
         let added = "Authenticator app has been added.";
         assert!(page.flash_message().expect("a message").contains(added), "{:?}", page.flash_message());
-        assert!(page.text().contains("10 of 10 codes left."), "{}", page.text());
+        let page = browser.open("/account/security").await;
+        assert!(page.text().contains("10 of 10 codes left"), "{}", page.text());
 
         let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
         let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
         let page = browser.open("/hotp").await;
         let page = browser.submit(&page, CHECK_HOTP, &[("code", &token.hotp_code(token.counter()))]).await;
-        page.page(200, "Your account");
+        page.page(200, "Your applications");
 
         let mut second_browser = pending_sign_in(&app, ADA).await;
         let page = second_browser.open("/sign-in?with=recovery").await;
-        second_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Your account");
+        second_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or key?");
     }
 
     async fn used_or_replaced_recovery_code_is_rejected(backend: Backend) {
@@ -100,7 +101,7 @@ on_each_store! {
         assert!(page.flash_message().is_some() && !page.body.contains(&old[0]), "{}", page.text());
         let input = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await;
-        page.page(200, "Your account");
+        page.page(200, "Lost a phone or key?");
         assert!(page.flash_message().expect("a message").contains("recovery code"), "{:?}", page.flash_message());
         wait_for_emails(&app, ADA, "recovery code was used", 1).await;
 
@@ -115,14 +116,14 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let old = new_recovery_codes(&mut owner.browser).await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         let result_page = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
         result_page.page(200, "Save your recovery codes");
         assert!(result_page.has_form(forms::KEEP_CODES) && result_page.text().contains("Your old codes still work"), "{}", result_page.text());
         app.advance(721);
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
-        browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Your account");
+        browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Lost a phone or key?");
         owner.refresh(&app).await;
         let page = owner.browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
         assert!(page.flash_message().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
@@ -136,7 +137,7 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, ADA).await;
         let other = owner.sign_in_again(&app, ADA).await;
         let codes = new_recovery_codes(&mut owner.browser).await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/profile").await;
         let export = owner.browser.post(&page, forms::EXPORT, &[]).await;
         assert_eq!((export.status, export.header("content-type")), (200, Some("application/json")));
         assert_eq!(export.header("cache-control"), Some("no-store"));
@@ -180,7 +181,7 @@ on_each_store! {
             assert_eq!(pending_browser.post_form(form, &[]).await.location().as_deref(), Some("/sign-in"));
         }
         owner.refresh(&app).await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         assert!(!page.text().contains("of 10"), "{}", page.text());
         assert!(app.mail.received().iter().skip(before).all(|email| !email.subject.contains("recovery")));
     }
@@ -211,7 +212,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
         let response = browser.post_form(forms::NEW_CODES, &[]).await;
-        assert_eq!((response.status, response.location().as_deref()), (303, Some("/account")));
+        assert_eq!((response.status, response.location().as_deref()), (303, Some("/account/security")));
         let page = browser.follow(response).await;
         assert!(!page.text().contains("of 10"));
     }
@@ -231,7 +232,7 @@ on_each_store! {
         let page = browser.submit(&page, forms::SEND, &[("address", ADA)]).await;
         let subject = mail.wait_for(1).await.remove(0).subject;
         let code = subject.split(' ').find(|word| word.bytes().all(|b| b.is_ascii_digit())).expect("a code").to_owned();
-        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
+        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
         let mut secrets = vec![browser.session_id().to_owned(), browser.device().expect("a device cookie").to_owned(), ADA.to_owned()];
         let phone = begin_totp(&mut browser).await;
         let now = SystemClock.now().unix_secs();
@@ -254,7 +255,7 @@ on_each_store! {
         };
         pending_browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
         let page = pending_browser.open("/sign-in?with=recovery").await;
-        pending_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Your account");
+        pending_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or key?");
         secrets.push(pending_browser.session_id().to_owned());
 
         let log = process.stop();

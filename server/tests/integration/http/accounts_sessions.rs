@@ -48,7 +48,7 @@ on_each_store! {
         let mut browser = signed_in(&app, ADA).await;
         for _ in 0..3 {
             app.advance(3599);
-            browser.get("/account").await.page(200, "Your account");
+            browser.get("/account").await.page(200, "Your applications");
         }
         app.advance(3599);
         browser.api_get("/session").await.expect(200);
@@ -61,10 +61,10 @@ on_each_store! {
         let mut browser = signed_in(&app, ADA).await;
         for _ in 0..14 {
             app.advance(3000);
-            browser.get("/account").await.page(200, "Your account");
+            browser.get("/account").await.page(200, "Your applications");
         }
         app.advance(12 * 3600 - 14 * 3000 - 1);
-        browser.get("/account").await.page(200, "Your account");
+        browser.get("/account").await.page(200, "Your applications");
         app.advance(1);
         assert_signed_out(&mut browser).await;
     }
@@ -76,17 +76,17 @@ on_each_store! {
         let third = owner.sign_in_again(&app, ADA).await;
         assert_eq!(session_count(&mut owner.browser).await, 3);
 
-        let page = other.open("/account").await;
+        let page = other.open("/account/security").await;
         let handle = page.attribute(&format!("form[action='{}'] input[name='device']", forms::SIGN_OUT_DEVICE), "value");
         let ended = other.post_form(forms::SIGN_OUT_DEVICE, &[("device", &handle.expect("a handle"))]).await;
-        assert_eq!(ended.location().as_deref(), Some("/account"));
+        assert_eq!(ended.location().as_deref(), Some("/account/security"));
         assert_eq!(session_count(&mut other).await, 2);
         let third_is_valid = is_signed_in(&third, third.session_id()).await;
         let (mut revoked, mut remaining) = if third_is_valid { (owner.browser, third) } else { (third, owner.browser) };
         assert_signed_out(&mut revoked).await;
 
         let page = other.open("/account/sessions").await;
-        other.submit(&page, forms::END_OTHERS, &[]).await.page(200, "Your account");
+        other.submit(&page, forms::END_OTHERS, &[]).await.page(200, "Security");
         assert_signed_out(&mut remaining).await;
         assert_eq!(session_count(&mut other).await, 1);
     }
@@ -97,10 +97,10 @@ on_each_store! {
         let mut other = owner.sign_in_again(&app, ADA).await;
         let id = crate::http::accounts::factor_id(&mut owner.browser, "totp").await;
         let page = owner.browser.open(&format!("/account/remove?factor={id}")).await;
-        owner.browser.submit(&page, forms::REMOVE, &[]).await.page(200, "Your account");
+        owner.browser.submit(&page, forms::REMOVE, &[]).await.page(200, "Security");
         assert_signed_out(&mut other).await;
-        let page = owner.browser.open("/account").await;
-        assert!(page.text().contains("Level 1 of 3"), "the level drops: {}", page.text());
+        let page = owner.browser.open("/account/security").await;
+        assert!(page.text().contains("with an email code only"), "the level drops: {}", page.text());
     }
 
     async fn deleting_account_revokes_all_its_sessions(backend: Backend) {
@@ -144,14 +144,14 @@ async fn session_cookie_and_texts_follow_configured_timeouts() {
     let mut active = signed_in(&app, ADA).await;
     let mut idle = signed_in(&app, GRACE).await;
     app.advance(20 * HOUR - 1);
-    let text = active.get("/account").await.text();
+    let text = active.get("/account/security").await.text();
     assert!(text.contains("after 20 hours without use, and after 2 days in any case"), "{text}");
     app.advance(1);
     let text = idle.get("/account").await.text();
     assert!(text.contains("after 20 hours without activity and after 2 days at the latest"), "{text}");
     for secs in [14 * HOUR, 14 * HOUR - 1] {
         app.advance(secs);
-        active.get("/account").await.page(200, "Your account");
+        active.get("/account").await.page(200, "Your applications");
     }
     app.advance(1);
     assert_signed_out(&mut active).await;

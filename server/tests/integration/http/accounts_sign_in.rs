@@ -16,9 +16,9 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let mut ids = vec![browser.session_id().to_owned()];
         let page = pass_email_step(&app, &mut browser, ADA).await;
-        page.page(200, "Your account");
+        page.page(200, "Your applications");
         assert!(page.flash_message().expect("a message").contains("Your account has been created."), "{:?}", page.flash_message());
-        assert!(page.text().contains(ADA) && page.text().contains("Level 1 of 3"), "{}", page.text());
+        assert!(page.text().contains(ADA) && page.text().contains("Protect your account"), "{}", page.text());
         ids.push(browser.session_id().to_owned());
         wait_for_emails(&app, ADA, "", 2).await;
 
@@ -42,8 +42,8 @@ on_each_store! {
         ids.push(browser.session_id().to_owned());
         let page = browser.open("/sign-in").await;
         let account_page = pass_totp_step(&mut browser, &page, &phone.code_at(app.unix_time())).await;
-        account_page.page(200, "Your account");
-        assert!(account_page.text().contains("Level 2 of 3"), "{}", account_page.text());
+        account_page.page(200, "Your applications");
+        assert_eq!(level(&mut browser).await, 2);
         ids.push(browser.session_id().to_owned());
 
         let distinct: std::collections::BTreeSet<&String> = ids.iter().collect();
@@ -72,7 +72,7 @@ on_each_store! {
         let checked_count = page.form(forms::KEEP).iter().filter(|(name, _)| name != "submission").count();
         assert_eq!(checked_count, 1, "the app is ticked");
         let saved = browser.submit(&page, forms::KEEP, &[]).await;
-        saved.page(200, "Your account");
+        saved.page(200, "Your applications");
         assert!(saved.flash_message().expect("a message").contains("Your account has been created."));
         assert_ne!(browser.session_id(), before);
         assert!(!is_signed_in(&browser, &before).await);
@@ -90,7 +90,7 @@ on_each_store! {
         crate::http::helpers::verify_address(&app, &mut browser, 1).await;
         enrol_totp(&app, &mut browser).await;
         let saved = browser.post_form(forms::KEEP, &[]).await;
-        browser.follow(saved).await.page(200, "Your account");
+        browser.follow(saved).await.page(200, "Your applications");
         let kinds: Vec<_> = factors(&mut browser).await.iter().map(|factor| factor["kind"].clone()).collect();
         assert_eq!(kinds, [json!("email")]);
         assert_eq!(level(&mut browser).await, 1);

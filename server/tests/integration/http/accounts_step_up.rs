@@ -9,8 +9,8 @@ use testkit::on_each_store;
 use testkit::phone::Phone;
 
 use crate::http::accounts::{
-    ADA, GRACE, Owner, codes_sent_to, factor_id, factors, forms, session_count, signed_in, wait_for_code,
-    wait_for_emails,
+    ADA, GRACE, Owner, codes_sent_to, factor_id, factors, forms, open_rename_page, session_count, signed_in,
+    wait_for_code, wait_for_emails,
 };
 
 /// One second past the step-up window.
@@ -54,13 +54,13 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
-        let page = owner.browser.open("/account").await;
+        let page = open_rename_page(&mut owner.browser).await;
         let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
         let action = ["rename a factor", "Rename factor to “Blue telephone”"];
         let page = step_up_to_confirmation(&app, &mut owner, rejected, forms::RENAME, action).await;
         assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
         owner.browser.open("/step-up").await.page(200, "Identity confirmed");
-        owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Your account");
+        owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Security");
         assert!(factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
     }
 
@@ -84,7 +84,7 @@ on_each_store! {
         let page = owner.browser.submit(&page, "/forms/account/address/resend", &[]).await;
         let code = wait_for_code(&app, GRACE, 1).await;
         let result_page = owner.browser.submit(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        result_page.page(200, "Your account");
+        result_page.page(200, "Profile");
         assert!(result_page.text().contains(GRACE), "{}", result_page.text());
         for address in [ADA, GRACE] {
             wait_for_emails(&app, address, "address", 1).await;
@@ -103,7 +103,7 @@ on_each_store! {
         let next_page = pass_step_up(&app, &mut owner, rejected, "change your email address").await;
         assert_eq!(next_page.path, "/account/address", "the code is typed once more");
         let result_page = owner.browser.submit(&next_page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        result_page.page(200, "Your account");
+        result_page.page(200, "Profile");
         assert!(result_page.text().contains(GRACE));
     }
 
@@ -112,16 +112,16 @@ on_each_store! {
         let mut owner = Owner::sign_up(&app, ADA).await;
         let mut other = owner.sign_in_again(&app, ADA).await;
         let id = factor_id(&mut owner.browser, "totp").await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
         let remove = ["remove a factor", "Remove “Authenticator app”"];
         for (page_path, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
             ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
-            ("/account", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
-            ("/account", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
-            ("/account", forms::EXPORT, vec![], ["export your data", "Export data"]),
+            ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
+            ("/account/security", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
+            ("/account/profile", forms::EXPORT, vec![], ["export your data", "Export data"]),
             ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Set up a hardware token"]),
             ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
         ] {
@@ -140,14 +140,14 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(600);
-        let page = owner.browser.open("/account").await;
-        owner.browser.submit(&page, forms::RENAME, &[("name", "One")]).await.page(200, "Your account");
+        let page = open_rename_page(&mut owner.browser).await;
+        owner.browser.submit(&page, forms::RENAME, &[("name", "One")]).await.page(200, "Security");
         app.advance(1);
         let before = codes_sent_to(&app, ADA).len();
         owner.browser.api_post("/otp", json!({ "email": ADA })).await.expect(202);
         let code = wait_for_code(&app, ADA, before).await;
         assert_eq!(owner.browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
-        let page = owner.browser.open("/account").await;
+        let page = open_rename_page(&mut owner.browser).await;
         let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Two")]).await;
         assert_eq!(rejected.location().as_deref(), Some("/step-up"));
         assert!(!owner.browser.open("/step-up").await.has_form(forms::STEP_UP_SEND));
@@ -175,7 +175,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(STALE_SECS);
-        let page = owner.browser.open("/account").await;
+        let page = open_rename_page(&mut owner.browser).await;
         let page = owner.browser.submit(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
         for input in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", input)]).await;

@@ -371,8 +371,8 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
         fingerprints.iter().map(|fingerprint| response.body.contains(fingerprint)).collect()
     };
 
-    assert_eq!(shown(grace.browser.open("/account").await), [true, false]);
-    assert_eq!(shown(phisher.open("/account").await), [false, true]);
+    assert_eq!(shown(grace.browser.open("/account/security").await), [true, false]);
+    assert_eq!(shown(phisher.open("/account/security").await), [false, true]);
     assert_eq!(shown(grace.browser.open("/security-keys").await), [true, false]);
     assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
     assert_eq!(shown(ada.open("/admin/account?id=grace.hopper").await), [false, false]);

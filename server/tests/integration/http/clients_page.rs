@@ -107,10 +107,10 @@ pub fn contains_text(store: &[u8], text: &str) -> bool {
 
 on_each_store! {
     async fn api_key_request_form_is_disabled_if_gateway_key_is_configured(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
+        let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"), ("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
         let mut browser = verified_visitor(&app, ADA).await;
         let page = browser.open("/clients").await;
-        assert!(page.text().contains("You can’t request keys on this page. Ask the operator of this portal for one. It will be sent to you by email.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
+        assert!(page.text().contains("You can’t request keys on this page. Ask it@example.org for one. It will be sent to you by email.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let received = app.mail.received().len();
         browser.post_form(forms::REQUEST_KEY, &[]).await;
         app.advance(31);
@@ -334,12 +334,12 @@ on_each_store! {
     async fn api_key_is_denied_until_required_second_factor_is_enrolled(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_REQUIRE_SECOND_FACTOR", "true")]).await;
         let mut browser = app.browser();
-        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Add a second factor");
-        assert_eq!(browser.get("/clients").await.location().as_deref(), Some("/account"));
+        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Add a passkey");
+        assert_eq!(browser.get("/clients").await.location().as_deref(), Some("/account/add"));
         for (form, fields) in [(forms::REQUEST_KEY, vec![]), (forms::ACTIVATE, vec![("key", "ab")]), (forms::DISABLE, vec![("client", "x")])] {
             let response = browser.post_form(form, &fields).await;
             assert_eq!(response.status, 303, "{form}");
-            browser.follow(response).await.page(200, "Add a second factor");
+            browser.follow(response).await.page(200, "Add a passkey");
         }
         assert!(keys_sent_to(&app, ADA).is_empty());
     }

@@ -174,8 +174,8 @@ async fn account_with_sms() -> (TestApp, Sms, Browser) {
 #[tokio::test(flavor = "multi_thread")]
 async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     let (app, sms, mut ada) = account_with_sms().await;
-    let account = ada.open("/account").await;
-    account.page(200, "Your account");
+    let account = ada.open("/account/security").await;
+    account.page(200, "Security");
     assert!(account.body.contains("My phone") && account.body.contains("Text message"), "{}", account.body);
     // Avoid `api_get`, whose OpenAPI validation accepts only built-in factor kinds.
     let session = ada.get("/api/v1/session").await.expect(200);
@@ -191,10 +191,10 @@ async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
     let page = browser.submit(&page, VERIFY, &[("code", &used)]).await;
     assert!(page.flash_message().is_some() && page.has_form(VERIFY), "a used code is rejected: {}", page.body);
     let offer = browser.submit(&page, VERIFY, &[("code", &sms.last_code())]).await;
-    decline_passkey(&mut browser, &offer).await.page(200, "Your account");
+    decline_passkey(&mut browser, &offer).await.page(200, "Your applications");
 
     app.advance(11 * 60);
-    let page = browser.open("/account").await;
+    let page = browser.open("/account/security").await;
     let step_up_page = browser.submit(&page, forms::NEW_CODES, &[]).await;
     step_up_page.page(200, "Confirm it’s you");
     let page = browser.submit(&step_up_page, "/forms/step-up/sms/send", &[]).await;

@@ -152,6 +152,7 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/healthz",
         "/readyz",
         "/session-ended",
+        "/sign-in/help",
         "/api/docs",
         "/api/openapi.json",
         "/api/v1/mfa/status",

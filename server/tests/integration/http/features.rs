@@ -49,7 +49,7 @@ async fn with_restricted_sign_up_only_accounts_create_anything() {
     stranger.api_post("/totp", json!({})).await.problem(403, "account-required");
     // Disabling her account would not reach this key.
     ada.api_post("/mfa/api-key", json!({ "email": "private@example.net" })).await.problem(403, "account-required");
-    assert!(ada.open("/account").await.text().contains("contact your administrator"));
+    assert!(ada.open("/account/profile").await.text().contains("contact the operator of this portal"));
 }
 
 #[tokio::test]
@@ -117,4 +117,26 @@ async fn logo_and_accent_colour_are_on_pages() {
     assert!(logo.header("content-security-policy").is_some_and(|policy| policy.contains("default-src 'none'")));
     let stylesheet = page.attributes("link[rel=stylesheet]", "href").pop().expect("a stylesheet");
     assert!(browser.get(&stylesheet).await.body.contains("#8a1c4a"));
+}
+
+#[tokio::test]
+async fn dark_logo_is_offered_for_dark_theme_even_if_both_files_are_equal() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let light_file = folder.path().join("logo.svg");
+    let dark_file = folder.path().join("logo-dark.svg");
+    let light = r#"<svg fill="black"/>"#;
+    std::fs::write(&light_file, light).expect("a file");
+    for dark in [r#"<svg fill="white"/>"#, light] {
+        std::fs::write(&dark_file, dark).expect("a file");
+        let settings = [
+            ("POSTERN_PORTAL_LOGO_FILE", light_file.to_str().expect("UTF-8")),
+            ("POSTERN_PORTAL_LOGO_DARK_FILE", dark_file.to_str().expect("UTF-8")),
+        ];
+        let app = TestApp::with(Backend::Embedded, &settings).await;
+        let mut browser = app.browser();
+        let page = browser.open("/sign-in").await;
+        let source = page.attribute("picture source[media='(prefers-color-scheme: dark)']", "srcset");
+        assert_eq!(&*browser.get(&source.expect("a dark logo")).await.body, dark);
+        assert_eq!(&*browser.get(&page.attribute("picture img", "src").expect("a logo")).await.body, light);
+    }
 }

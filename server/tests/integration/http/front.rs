@@ -32,19 +32,25 @@ async fn front_page_shows_walkthrough_if_configured() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn navigation_is_the_same_on_every_page() {
-    let app = default_portal().await;
-    let mut browser = app.browser();
-    let expected = [("Walkthrough", "/try"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/clients")]
-        .map(|(label, path)| (label.to_owned(), path.to_owned()));
+async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_page() {
+    let tools = |walkthrough: &str| {
+        [("Walkthrough", walkthrough), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API keys", "/clients")]
+            .map(|(label, path)| (label.to_owned(), path.to_owned()))
+    };
+    let organisation = default_portal().await;
+    let showcase = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
     // Pages without a session cannot tell whether the user is signed in, so they have no account link.
     let sign_in = Some("/sign-in");
-    for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None), ("/no", None)] {
-        let page = browser.get(path).await;
-        assert_eq!(links(&page, ".nav-row"), expected, "{path}");
-        assert_eq!(links(&page, ".nav-menu"), expected, "{path}");
+    for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None)] {
+        let page = showcase.browser().get(path).await;
+        assert_eq!(links(&page, ".nav-row"), tools("/"), "{path}");
+        assert_eq!(links(&page, ".nav-menu"), tools("/"), "{path}");
         assert_eq!(page.attributes(".nav-person a", "href"), account.as_slice(), "{path}");
-        assert!(page.attributes(".footer a", "href").contains(&"/api/docs".to_owned()), "{path}");
+        assert_eq!(page.attributes(".footer a", "href"), ["/api/docs"], "{path}");
+
+        let page = organisation.browser().get(path).await;
+        assert_eq!(links(&page, ".nav-row"), [], "{path}");
+        assert!(links(&page, ".footer").starts_with(&tools("/try")), "{path}");
     }
 }
 

@@ -38,7 +38,7 @@ async fn full_disk_fails_only_changes_and_only_until_there_is_space() {
         assert_allowed(&navigate(&app, &ada, WIKI).await, ADA, "1");
         let request = auth_request(&app, &app.browser(), ProxyFamily::Forwarded, "GET", WIKI);
         assert_allowed(&send(request.bearer_auth(&password)).await, ADA, "1");
-        ada.get("/account").await.page(200, "Your account");
+        ada.get("/account").await.page(200, "Your applications");
         assert!(vault.list().await.expect(200).to_string().contains(BLOB));
         assert!(service.is_authorized().await);
         vault.remove(entries.clone()).await.problem(503, "store-away");

@@ -201,15 +201,12 @@ on_each_store! {
     async fn browser_returns_to_original_url_after_sign_in(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let address = "https://wiki.example.org/a%20b?c=d&e=%2F";
-        // After sign-up, the user lands on the account page, which links to the protected application.
+        // A sign-up leads straight to the application, as a later sign-in does.
         let mut browser = app.browser();
         let redirect = navigate(&app, &browser, address).await;
         let page = browser.open(&portal_path(&redirect)).await;
         let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
-        page.page(200, "Your account");
-        let [link] = page.attributes("main a[href^='/gate']", "href").try_into().expect("one link");
-        assert_returns_to(&browser.open(&link).await, address);
-        assert!(browser.open("/account").await.attributes("main a[href^='/gate']", "href").is_empty());
+        assert_returns_to(&page, address);
 
         let mut browser = app.browser();
         let redirect = navigate(&app, &browser, address).await;
@@ -245,9 +242,9 @@ on_each_store! {
         let root_url = "https://root.example.org/";
         let redirect = navigate(&app, &owner.browser, root_url).await;
         let page = owner.browser.open(&portal_path(&redirect)).await;
-        page.page(403, "root.example.org needs a security key");
-        let link = page.attribute("main a", "href").expect("a link");
-        assert!(link.starts_with("https://door.example.org/security-keys?return="), "{link}");
+        page.page(200, "Add a passkey");
+        assert!(page.text().contains("To open root.example.org, you need a passkey"), "{}", page.text());
+        assert!(!page.text().contains("Use an authenticator app"), "{}", page.text());
 
         let mut browser = owner.sign_in_again(&app, ADA).await;
         add_key(&mut owner.browser, &mut Authenticator::new(1)).await;

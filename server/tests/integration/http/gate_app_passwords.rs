@@ -45,11 +45,11 @@ on_each_store! {
     async fn app_password_grants_access_until_removed(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let mut ada = signed_in(&app, ADA).await;
-        let page = ada.open("/account").await;
-        assert!(page.text().contains("You have no app passwords."), "{}", page.text());
+        let page = ada.open("/account/security").await;
+        assert!(!page.has_form(REMOVE), "{}", page.text());
         let password = read_password(&create(&mut ada, "wiki.example.org").await);
         wait_for_emails(&app, ADA, "app password", 1).await;
-        let page = ada.open("/account").await;
+        let page = ada.open("/account/security").await;
         assert!(page.text().contains("Calendar") && !page.body.contains(&password[40..]), "{}", page.text());
 
         for family in FAMILIES {
@@ -71,7 +71,7 @@ on_each_store! {
             send(wrong_host.header("accept", "text/html")).await.problem(401, "app-password");
         }
 
-        let page = ada.open("/account").await;
+        let page = ada.open("/account/security").await;
         let page = ada.submit(&page, REMOVE, &[]).await;
         assert!(page.flash_message().expect("a message").contains("The app password has been removed."), "{}", page.text());
         let request = cookieless_request(&app, ProxyFamily::Forwarded, "GET", WIKI).basic_auth("ada", Some(&password));
@@ -99,7 +99,7 @@ on_each_store! {
         app.advance(121);
         let late = owner.browser.post(&page, CREATE, &[]).await;
         assert!(late.status == 409 && !late.body.contains("postern_"), "{late:?}");
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         assert_eq!(page.attributes(&format!("form[action='{REMOVE}']"), "action").len(), 1);
     }
 

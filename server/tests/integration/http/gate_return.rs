@@ -56,7 +56,7 @@ async fn each_tab_returns_to_its_own_url() {
     let second_url = second.attribute("form.languages [name=page]", "value").expect("the URL of the page");
     assert_returns_to(&browser.open(&second_url).await, urls[1]);
     assert_returns_to(&browser.submit(&third, forms::SEND, &[("address", ADA)]).await, urls[2]);
-    browser.open("/sign-in").await.page(200, "Your account");
+    browser.open("/sign-in").await.page(200, "Your applications");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -86,7 +86,8 @@ async fn both_answers_to_passkey_offer_lead_to_application() {
     assert_returns_to(&decline_passkey(&mut browser, &offer).await, WIKI);
     let options = browser.api_post("/security-keys/registration", serde_json::json!({})).await.expect(200);
     let answer = Authenticator::new(1).create(&options, &browser.origin, |_| {}).to_string();
-    assert_returns_to(&browser.submit(&offer, "/forms/account/passkey", &[("answer", &answer)]).await, WIKI);
+    let codes = browser.post(&offer, "/forms/account/passkey", &[("answer", &answer)]).await;
+    assert_returns_to(&click(&mut browser, &codes, ".next-step a").await, WIKI);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -204,7 +205,7 @@ async fn refusal_names_the_account_and_what_is_missing() {
     for (url, on_page, in_problem) in [
         ("https://books.example.org/", "not on the access list", "not on the access list"),
         ("https://hr.example.org/", "members of the group payroll", "these groups: payroll"),
-        ("https://root.example.org/", "needs a security key", "needs level 3"),
+        ("https://root.example.org/", "you need a passkey", "needs level 3"),
     ] {
         let at_portal = open_tab(&app, &mut before_pass.clone(), url).await.text();
         let problem = send(auth_request(&app, &ada, ProxyFamily::Original, "GET", url)).await.body;
@@ -219,7 +220,7 @@ async fn refusal_names_the_account_and_what_is_missing() {
     let signed_out = ada.post(&page, forms::SIGN_OUT, &[]).await;
     assert_eq!(signed_out.header("clear-site-data"), Some("\"storage\""));
     let page = ada.follow(signed_out).await;
-    assert!(page.text().contains("sign in to open books.example.org"), "{}", page.text());
+    assert!(page.text().contains("Sign in to books.example.org"), "{}", page.text());
 }
 
 #[tokio::test(flavor = "multi_thread")]

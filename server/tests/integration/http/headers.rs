@@ -41,6 +41,8 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     // Pages that call `fetch` need `connect-src` in their CSP.
     let uses_fetch = ["/security-keys", "/account/passkey", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
         .contains(&response.path.as_str())
+        || ["/account/security", "/account/add", "/account/add/passkey", "/account/add/soon"]
+            .contains(&response.path.as_str())
         || response.path.starts_with("/quorum/");
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
         " blob:; connect-src 'self'; manifest-src 'self'; worker-src 'self'"

@@ -27,7 +27,8 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 16] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 18] = [
+    ("/forms/account/fingerprint", &["answer"]),
     ("/forms/account/passkey", &["answer"]),
     ("/forms/account/app-password", &["name", "host", "lifetime"]),
     ("/forms/step-up/totp", &["code"]),
@@ -42,6 +43,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 16] = [
     ("/forms/not-me", &["ticket"]),
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
+    ("/forms/invitation", &["ticket"]),
     ("/forms/clients/disable/check", &["code", "client"]),
     // Last, because it signs out.
     ("/forms/oidc/logout", &["id_token_hint", "client_id", "post_logout_redirect_uri", "state"]),
@@ -258,9 +260,10 @@ on_each_store! {
         owner.sign_in_again(&app, OWNER).await;
         owner.refresh(&app).await;
         let id = factor_id(&mut owner.browser, "totp").await;
-        for path in ["/account", "/account/address", "/account/delete", "/account/sessions"] {
+        for path in ["/account", "/account/security", "/account/profile", "/account/address", "/account/delete", "/account/sessions"] {
             crawler.page(&mut owner.browser, path).await;
         }
+        crawler.page(&mut owner.browser, &format!("/account/rename?factor={id}")).await;
         crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
         let page = owner.browser.open("/account/address").await;
         owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", "ada@new.example.org")]).await;

@@ -7,7 +7,7 @@ use crate::http::accounts::{ADA, GRACE, Owner, forms, pending_sign_in, signed_in
 use crate::http::helpers::{begin_totp, visitor};
 
 on_each_store! {
-    async fn flash_message_persists_until_next_form_submission(backend: Backend) {
+    async fn error_message_persists_until_next_form_submission(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
@@ -25,6 +25,33 @@ on_each_store! {
         assert_ne!(browser.open("/totp").await.flash_message(), Some(german));
     }
 
+    async fn success_message_is_shown_once(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = visitor(&app).await;
+        let phone = begin_totp(&mut browser).await;
+        let page = browser.open("/totp").await;
+        let code = phone.code_at(app.unix_time());
+        let response = browser.post(&page, "/forms/totp/check", &[("code", &code)]).await;
+        assert_eq!(browser.open("/email-code").await.flash_message(), None, "another page leaves it alone");
+        assert!(browser.follow(response).await.flash_message().expect("a message").contains("Code accepted."));
+        assert_eq!(browser.open("/totp").await.flash_message(), None);
+        // The second request of a double click arrives after the page was loaded.
+        let repeated = browser.submit(&page, "/forms/totp/check", &[("code", &code)]).await;
+        repeated.page(200, "Your authenticator app is set up");
+        assert_eq!(repeated.flash_message(), None);
+    }
+
+    async fn choice_of_another_address_survives_reload(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = visitor(&app).await;
+        let page = browser.open("/email-code").await;
+        let sent = browser.submit(&page, "/forms/email-code/send", &[("address", ADA)]).await;
+        let code = wait_for_code(&app, ADA, 0).await;
+        let verified = browser.submit(&sent, "/forms/email-code/check", &[("code", &code)]).await;
+        browser.submit(&verified, "/forms/email-code/another", &[]).await.page(200, "Confirm your email address");
+        browser.open("/email-code").await.page(200, "Confirm your email address");
+    }
+
     async fn flash_message_expires_after_two_minutes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
@@ -37,7 +64,7 @@ on_each_store! {
     async fn form_after_sign_out_in_other_tab_reports_ended_session(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;
-        let tab = browser.open("/account").await;
+        let tab = browser.open("/account/profile").await;
         browser.submit(&tab, forms::SIGN_OUT, &[]).await;
         let response = browser.submit(&tab, forms::EXPORT, &[]).await;
         response.page(200, "Sign in");
@@ -55,7 +82,7 @@ on_each_store! {
         response.page(200, "Enter the code from the email");
         assert!(response.text().contains(GRACE));
         let code = wait_for_code(&app, GRACE, 0).await;
-        browser.submit(&response, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
+        browser.submit(&response, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
         let response = browser.submit(&tab, forms::SEND, &[("address", ADA)]).await;
         assert!(response.text().contains("You are already signed in to this account."), "{}", response.text());
     }
@@ -76,7 +103,7 @@ on_each_store! {
     async fn get_on_form_action_redirects_to_its_page(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        for (form, page) in [("/forms/totp/check", "/totp"), (forms::SEND, "/sign-in"), (forms::NEW_CODES, "/account")] {
+        for (form, page) in [("/forms/totp/check", "/totp"), (forms::SEND, "/sign-in"), (forms::NEW_CODES, "/account/security")] {
             let response = browser.get(form).await;
             assert_eq!((response.status, response.location().as_deref()), (303, Some(page)));
         }

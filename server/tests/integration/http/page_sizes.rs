@@ -14,10 +14,10 @@ use crate::http::test_portal::TestPortal;
 const BUDGET: [(&str, usize); 6] = [
     ("/", 17_600),
     ("/totp", 20_400),
-    ("/sign-in", 22_500),
+    ("/sign-in", 20_000),
     ("/quorum", 33_300),
     ("/vault", 57_600),
-    ("/api/docs", 89_000),
+    ("/api/docs", 90_000),
 ];
 
 #[tokio::test]

@@ -51,10 +51,10 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let mut key = Authenticator::new(1);
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         assert_eq!(page.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), Some(""));
         add_key(&mut owner.browser, &mut key).await;
-        for path in ["/account", "/security-keys"] {
+        for path in ["/account/security", "/security-keys"] {
             let page = owner.browser.open(path).await;
             assert_eq!(page.attribute("template[data-removed-passkeys]", "data-name").as_deref(), Some(ADA), "{path}");
         }
@@ -69,7 +69,7 @@ on_each_store! {
         let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;
         assert!(rejected.flash_message().is_some() && rejected.texts(REMOVED_PASSKEY).is_empty());
         let response = get_assertion(&mut browser, &mut key).await.to_string();
-        browser.submit(&rejected, FORM, &[("answer", &response)]).await.page(200, "Your account");
+        browser.submit(&rejected, FORM, &[("answer", &response)]).await.page(200, "Your applications");
     }
 
     async fn pages_name_a_removed_passkey(backend: Backend) {
@@ -85,7 +85,7 @@ on_each_store! {
         assert!(rejected.text().contains("This passkey was removed"), "{}", rejected.text());
         let id = response["id"].as_str();
         assert_eq!(rejected.attribute(REMOVED_PASSKEY, "data-removed-passkey").as_deref(), id);
-        let account = owner.browser.open("/account").await;
+        let account = owner.browser.open("/account/security").await;
         assert_eq!(account.attribute("template[data-removed-passkeys]", "data-removed-passkeys").as_deref(), id);
     }
 
@@ -102,15 +102,18 @@ on_each_store! {
         let account = browser.send(browser.with_browser_headers(request, &page.path)).await;
         let offer = browser.follow(account).await;
         let account = decline_passkey(&mut browser, &offer).await;
-        account.page(200, "Your account");
-        assert!(account.text().contains("Trusted browsers"));
+        account.page(200, "Your applications");
+        let account = browser.open("/account/security").await;
+        assert_eq!(account.texts("#sessions li:first-child .pill"), ["This device", "Trusted"]);
         browser.submit(&account, forms::SIGN_OUT, &[]).await;
         app.advance(721);
         let account = crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await;
-        account.page(200, "Your account");
+        account.page(200, "Your applications");
         assert_eq!(level(&mut browser).await, 2);
+        let account = browser.open("/account/security").await;
+        assert!(account.text().contains("in a trusted browser"));
         let account = browser.submit(&account, "/forms/account/distrust", &[]).await;
-        assert!(account.text().contains("Trust ended.") && !account.text().contains("Trusted browsers"));
+        assert!(account.text().contains("Trust ended.") && !account.text().contains("Stop trusting"));
         browser.submit(&account, forms::SIGN_OUT, &[]).await;
         app.advance(721);
         crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
@@ -118,13 +121,14 @@ on_each_store! {
 }
 
 #[tokio::test]
-async fn well_known_urls_point_to_account_page() {
+async fn well_known_urls_point_to_sign_in_methods() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
     let body: Value = serde_json::from_str(&browser.get("/.well-known/passkey-endpoints").await.body).expect("JSON");
-    let account = format!("{}/account", browser.origin);
-    assert_eq!(body, json!({ "enroll": account, "manage": account }));
-    assert_eq!(browser.get("/.well-known/change-password").await.location().as_deref(), Some("/account"));
+    let enroll = format!("{}/account/add/passkey", browser.origin);
+    let manage = format!("{}/account/security", browser.origin);
+    assert_eq!(body, json!({ "enroll": enroll, "manage": manage }));
+    assert_eq!(browser.get("/.well-known/change-password").await.location().as_deref(), Some("/account/security"));
 }
 
 /// Signs in with a new browser and returns it with the page that follows the second factor.
@@ -140,7 +144,7 @@ async fn passkey_is_offered_once_and_not_after_recovery_code() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut owner = Owner::sign_up(&app, ADA).await;
     let codes = new_recovery_codes(&mut owner.browser).await;
-    assert_eq!(sign_in_by_code(&app, ADA, forms::RECOVERY, &codes[0]).await.1.path, "/account");
+    assert_eq!(sign_in_by_code(&app, ADA, forms::RECOVERY, &codes[0]).await.1.path, "/account/lost");
     for expected in [PASSKEY_OFFER, "/account"] {
         assert_eq!(sign_in_by_code(&app, ADA, forms::TOTP, &owner.next_code(&app)).await.1.path, expected);
     }
@@ -170,7 +174,7 @@ async fn offered_passkey_needs_recent_code_and_then_signs_in_alone() {
     assert_eq!(offer.path, PASSKEY_OFFER);
     let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
     let answer = key.create(&options, &browser.origin, |_| {}).to_string();
-    browser.submit(&offer, CREATE, &[("answer", &answer)]).await.page(200, "Your account");
+    browser.post(&offer, CREATE, &[("answer", &answer)]).await.page(200, "Save your recovery codes");
     let mut other = app.browser();
     let response = get_assertion(&mut other, &mut key).await;
     put(&mut other, response).await.expect(200);

@@ -78,7 +78,7 @@ on_each_store! {
         let page = second_browser.open("/sign-in?with=recovery").await;
         let pasted = |c: char| if c == '-' { "\u{ad}\u{2011}".to_owned() } else { c.to_uppercase().to_string() };
         let input = format!("\u{feff}{}", codes[0].chars().map(pasted).collect::<String>());
-        second_browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await.page(200, "Your account");
+        second_browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await.page(200, "Lost a phone or key?");
 
         for (input, is_new) in [("grace@b\u{fc}cher.example", true), ("\u{200b} Grace@XN--bcher-kva.example\u{feff}", false)] {
             app.advance(61);
@@ -88,7 +88,7 @@ on_each_store! {
             let page = browser.submit(&page, forms::SEND, &[("address", input)]).await;
             let code = crate::http::accounts::wait_for_code(&app, PUNYCODE_DOMAIN, before).await;
             let signed_in = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-            signed_in.page(200, "Your account");
+            signed_in.page(200, "Your applications");
             assert_eq!(signed_in.flash_message().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{input}");
         }
     }

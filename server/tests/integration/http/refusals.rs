@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_core::model::Role;
+use postern_core::rules::limits::MAX_APPS;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -11,13 +12,14 @@ use testkit::phone::Phone;
 use crate::http::accounts::{ADA, GRACE, Owner, factor_id, pending_sign_in, signed_in, wait_for_code};
 use crate::http::admin_console::{REDIRECT_URI, application_fields, operator, register_application};
 use crate::http::helpers::{enrol_totp, visitor};
-use crate::http::oidc::client::declare;
+use crate::http::oidc::client::{declare, settings};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 18] = [
+const INFALLIBLE_FORMS: [&str; 19] = [
     "/forms/account/address/another",
+    "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
     "/forms/account/end-others",
     "/forms/account/export",
@@ -56,7 +58,7 @@ impl ErrorCollector {
             }
             let page = browser.follow(response).await;
             let mut messages = page.texts(".note:not(.done)").concat();
-            if form.starts_with("/forms/not-me") || *form == "/forms/recover" {
+            if form.starts_with("/forms/not-me") || ["/forms/recover", "/forms/invitation"].contains(form) {
                 messages = page.texts("h1").concat();
             }
             if messages.is_empty() {
@@ -81,11 +83,42 @@ async fn every_form_rejection_shows_a_distinct_message() {
     app.advance(3600);
     check_totp_account(&app, &mut collector).await;
     check_administrator(&mut collector).await;
+    check_adding_methods(&mut collector).await;
     assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
 
     let all_forms = super::test_portal::session_forms().await;
     let seen: BTreeSet<String> = collector.messages.into_keys().chain(INFALLIBLE_FORMS.map(str::to_owned)).collect();
     assert_eq!(all_forms, seen);
+}
+
+/// Checks the cards on which an account adds sign-in methods.
+async fn check_adding_methods(collector: &mut ErrorCollector) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = signed_in(&app, ADA).await;
+    let admin = &app.services().admin;
+    admin.register_application(&settings("Wiki")).await.expect("valid settings");
+    let stricter = serde_json::from_value(json!({ "level": 3, "level_from": "2002-03-22" })).expect("settings");
+    admin.change_application("Wiki", &stricter).await.expect("valid settings");
+    for (kind, limit) in [("totp", MAX_APPS), ("hotp", 1)] {
+        for _ in 0..limit {
+            let begun = browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
+            let page = browser.follow(begun).await;
+            let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link"));
+            let code = if kind == "totp" { phone.code_at(app.unix_time()) } else { phone.hotp_code(phone.counter()) };
+            browser.post(&page, &format!("/forms/account/{kind}/check"), &[("code", &code)]).await;
+        }
+    }
+    let rows: [Row<'_>; 8] = [
+        ("/forms/account/add", "no answer", &[]),
+        ("/forms/account/add/passkey", "no answer", &[]),
+        ("/forms/account/add/soon", "no answer", &[]),
+        ("/forms/account/totp/begin", "too many", &[]),
+        ("/forms/account/totp/check", "not begun", &[("code", "000000")]),
+        ("/forms/account/hotp/begin", "too many", &[]),
+        ("/forms/account/hotp/check", "not begun", &[("code", "000000")]),
+        ("/forms/account/hotp/resync", "wrong", &[("code", "000000"), ("next_code", "000000")]),
+    ];
+    collector.expect_errors(&mut browser, &rows).await;
 }
 
 /// Checks the forms of the admin console, and those for names and hardware tokens.
@@ -306,11 +339,13 @@ async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
                 ("/forms/account/passkey", "missing", &[("answer", "")]),
                 ("/forms/account/passkey", "malformed", &[("answer", "{}")]),
                 ("/forms/account/remove", "gone", &[("factor", "x")]),
+                ("/forms/account/fingerprint", "missing", &[]),
                 ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
                 ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),
                 ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
                 ("/forms/not-me/restore", "invalid", &[("ticket", "x")]),
                 ("/forms/recover", "invalid", &[("ticket", "x")]),
+                ("/forms/invitation", "invalid", &[("ticket", "x")]),
                 ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
                 ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lifetime", "1")]),
                 ("/forms/account/app-password", "name", &[("name", OVERLONG_NAME), ("lifetime", "30")]),

@@ -121,7 +121,7 @@ on_each_store! {
         expired.page(409, ALREADY_SUBMITTED);
         assert!(issued_session_id(&expired).is_none());
         // The session stays valid.
-        browser.get("/account").await.page(200, "Your account");
+        browser.get("/account").await.page(200, "Your applications");
     }
 
     async fn response_is_not_replayed_to_other_session_with_same_token(backend: Backend) {
@@ -149,12 +149,12 @@ on_each_store! {
         browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         let second = browser.open("/sign-in").await;
         let digits = owner.next_code(&app);
-        pass_totp_step(&mut browser, &second, &digits).await.page(200, "Your account");
+        pass_totp_step(&mut browser, &second, &digits).await.page(200, "Your applications");
         let id = browser.session_id().to_owned();
         let repeated = browser.post(&page, forms::CHECK, &[("code", &code)]).await;
         assert_eq!((repeated.status, repeated.cookies()), (303, vec![]));
         assert_eq!(browser.session_id(), id);
-        browser.follow(repeated).await.page(200, "Your account");
+        browser.follow(repeated).await.page(200, "Your applications");
     }
 
     async fn resubmission_with_corrected_code_is_not_treated_as_duplicate(backend: Backend) {
@@ -163,7 +163,7 @@ on_each_store! {
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
         let wrong = if code == "123456" { "654321" } else { "123456" };
         browser.submit(&page, forms::CHECK, &[("code", wrong)]).await.page(200, "Enter the code from the email");
-        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
+        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
     }
 
     async fn email_is_sent_after_client_disconnects(backend: Backend) {
@@ -183,13 +183,13 @@ on_each_store! {
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
         send_and_hang_up(&app, &browser, &page, forms::CHECK, ("code", &code)).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-        page.page(200, "Your account");
+        page.page(200, "Your applications");
     }
 
     async fn idempotent_retry_returns_same_recovery_codes_or_api_secret(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        let page = owner.browser.open("/account").await;
+        let page = owner.browser.open("/account/security").await;
         let pages = submit_concurrently(&owner.browser, 2, &page, forms::NEW_CODES, &[]).await;
         assert_identical(&pages, 200);
         let codes = pages[0].texts("#codes code");
@@ -198,7 +198,7 @@ on_each_store! {
         app.advance(120);
         let expired = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
         expired.page(409, ALREADY_SUBMITTED);
-        assert!(expired.attributes("main a", "href").contains(&"/account#codes".to_owned()), "a way to new ones");
+        assert!(expired.attributes("main a", "href").contains(&"/account/security#codes".to_owned()), "a way to new ones");
         assert!(!codes.iter().any(|code| expired.body.contains(code)));
 
         let mut browser = verified_visitor(&app, GRACE).await;
@@ -241,7 +241,7 @@ on_each_store! {
             assert_eq!(wrong.status, 303, "{invalid}");
         }
         let response = browser.post_form(forms::CHECK, &[("code", &code)]).await;
-        browser.follow(response).await.page(200, "Your account");
+        browser.follow(response).await.page(200, "Your applications");
     }
 }
 

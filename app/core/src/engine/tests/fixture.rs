@@ -268,7 +268,7 @@ impl VerificationContext for HookedContext {
         Ok(self.inner.store.ping().await?)
     }
 
-    async fn on_notice(&self, _: &User, factor: &Verified, notice: Notice, _: Timestamp) -> Result<(), InternalError> {
+    async fn on_notice(&self, factor: &Verified, notice: Notice, _: Timestamp) -> Result<(), InternalError> {
         self.notifications.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
         Ok(self.inner.store.ping().await?)
     }

@@ -4,9 +4,9 @@ use data_encoding::HEXUPPER;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-use super::cose;
 use super::relying_party::{AppId, RelyingParty};
 use super::response::{Bytes, MAX_ID_BYTES, transports};
+use super::{cose, provider};
 use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
 use crate::model::{FactorKind, FactorRecord, FactorState, FactorStrength, Timestamp, User};
 
@@ -71,6 +71,12 @@ impl State {
     /// Serialises the factor state for storage.
     pub fn write(&self) -> FactorState {
         write(self)
+    }
+
+    /// Returns the name of the passkey provider, such as `1Password`, if the AAGUID is a known one. Without a verified
+    /// attestation any authenticator can claim any AAGUID, so the name must not decide anything.
+    pub const fn provider(&self) -> Option<&'static str> {
+        provider::name(self.aaguid)
     }
 
     /// Infers the authenticator's form factor from its transports.

@@ -7,6 +7,7 @@ mod ceremony;
 mod cose;
 mod credential;
 mod error;
+mod provider;
 mod relying_party;
 mod response;
 pub mod u2f;

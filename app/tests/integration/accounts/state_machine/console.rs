@@ -8,6 +8,7 @@ use serde_json::json;
 use super::event::{Abuse, Actor};
 use super::model::{ACCOMPLICE, Device, Model, Status};
 use crate::accounts::applications::accepted;
+use crate::accounts::setup::invitation_token;
 use crate::harness::{CookieJar, ORIGIN, Page, ResultExt, Visitor};
 
 const CHANGE_ACCOUNT: &str = "/forms/admin/account";
@@ -129,10 +130,16 @@ impl Model {
         let address = format!("colleague{}@elsewhere.test", self.step);
         let invitation =
             admin.invite(Invitee::new(address.parse().expect("an address"), Language::English)).await.done();
+        let link = invitation_token(&self.app).await;
         let path = *index.get(&[INVITE, "/forms/admin/invitations/revoke"]);
         self.post_as_help_desk(browser, path, &[("address", &address), ("name", "The director")]).await;
         let invitations = admin.invitations(None).await.done().items;
         assert!(invitations.contains(&invitation), "the help desk altered an administrator's invitation");
+        let colleague = self.app.visitor().await;
+        assert!(self.app.portal.sign_in.read_invitation(&link).await.is_ok(), "the help desk voided its link");
+        admin.disable(&address).await.done();
+        admin.enable(&address).await.done();
+        assert!(colleague.accept_invitation(&link).await.is_err(), "G6: enabling revived an invitation");
         Some(())
     }
 }

@@ -32,6 +32,10 @@ impl Model {
         for password in &self.app_passwords[..self.revoked.1] {
             assert!(send(&self.app, WIKI, password).await.is_err(), "G3, G4: a revoked app password works");
         }
+        let mailbox_reader = self.app.visitor().await;
+        for link in &self.invitation_links {
+            assert!(mailbox_reader.accept_invitation(link).await.is_err(), "G1, G4: an old invitation signs in");
+        }
         let authorizer = Authorizer::new(&self.app.portal.admin);
         for (token, _) in self.admin_tokens.iter().filter(|(_, is_revoked)| *is_revoked) {
             assert!(authorizer.for_token(token, Network::LOCAL).await.is_err(), "G6, G7: a revoked admin token works");

@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use postern_app::admin::AccountView;
 use postern_app::maintenance::Snapshot;
 use postern_app::oidc::TokenResponse;
-use postern_app::users::{FactorAnswer, SignedIn};
+use postern_app::users::{FactorAnswer, Invitee, SignedIn};
 use postern_core::factor::security_key;
-use postern_core::model::{DeviceHandle, EmailAddress, FactorId, SessionHandle, Timestamp};
+use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
 use postern_core::testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
@@ -15,7 +15,7 @@ use serde_json::json;
 use super::event::{Actor, Threat};
 use super::stored::Stored;
 use crate::accounts::applications::{Client, accepted, handle_in, register};
-use crate::accounts::setup::{HOUR, MINUTE, email_account, hotp, link_token_in, recovery, totp};
+use crate::accounts::setup::{HOUR, MINUTE, hotp, invitation_token, link_token_in, recovery, totp};
 use crate::harness::{ADA, CookieJar, ORIGIN, Pages, Phone, ResultExt, TestApp, Token, Visitor};
 
 /// The address of the attacker's own account.
@@ -114,6 +114,8 @@ pub struct Model {
     pub former_addresses: Vec<(String, usize)>,
     pub credentials: Vec<Credential>,
     pub links: Vec<Link>,
+    /// The tokens of a replaced invitation, and of the one that the owner has accepted.
+    pub invitation_links: Vec<String>,
     pub emails_read: usize,
     pub sessions: Vec<Visitor>,
     pub origins: BTreeMap<SessionHandle, Origin>,
@@ -146,7 +148,14 @@ pub struct Model {
 impl Model {
     pub async fn new(threat: Threat) -> Self {
         let app = TestApp::open().await;
-        let browsers = [email_account(&app).await, app.visitor().await];
+        let mut invitation_links = Vec::new();
+        for _ in 0..2 {
+            app.portal.admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+            invitation_links.push(invitation_token(&app).await);
+        }
+        let owner = app.visitor().await;
+        let owner = owner.with_session(owner.accept_invitation(&invitation_links[1]).await.done());
+        let browsers = [owner, app.visitor().await];
         register(&app, &[&CLIENTS[..], &[BOARD]].concat()).await;
         let accomplice = app.visitor().await.sign_in(ACCOMPLICE).await;
         let mut accomplice_key = Authenticator::new(99);
@@ -168,6 +177,7 @@ impl Model {
             former_addresses: Vec::new(),
             credentials: Vec::new(),
             links: Vec::new(),
+            invitation_links,
             emails_read: 0,
             app_passwords: Vec::new(),
             revoked: (0, 0),

@@ -10,9 +10,9 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use super::client::{
-    ALL_SCOPES, AUTHORIZE, CONTINUE_LINK, Client, DISCOVERY, JWKS, LEVELS, LOGOUT, LogoutReceiver, PKCE, Pairs,
-    SIGNED_OUT, SILENT, STATE, TOKEN, USERINFO, VERIFIER, assert_error, assert_error_page, click, decode, destination,
-    navigate, portal, settings, text, url,
+    ALL_SCOPES, AUTHORIZE, Client, DISCOVERY, JWKS, LEVELS, LOGOUT, LogoutReceiver, PKCE, Pairs, SIGNED_OUT, SILENT,
+    STATE, TOKEN, USERINFO, VERIFIER, assert_error, assert_error_page, decode, destination, navigate, portal, settings,
+    text, url,
 };
 use crate::http::accounts::{ADA, GRACE, Owner, forms, pass_email_step, pass_email_step_on, signed_in};
 
@@ -46,9 +46,8 @@ mod basic {
             let mut browser = app.browser();
             let now = app.unix_time();
             let page = client.authorize(&mut browser, &[("nonce", "n-0S6_WzA2Mj")]).await;
-            assert!(page.text().contains("sign in to open Wiki"), "{}", page.text());
-            let new_account = pass_email_step_on(&app, &mut browser, &page, address).await;
-            let back = click(&mut browser, &new_account, CONTINUE_LINK).await;
+            assert!(page.text().contains("Sign in to Wiki"), "{}", page.text());
+            let back = pass_email_step_on(&app, &mut browser, &page, address).await;
             assert!(client.code_in(&back).len() >= 22 + "postern_code_".len(), "at least 128 bits");
             let tokens = client.finish(&back).await;
             let expected = ["acr", "amr", "at_hash", "aud", "auth_time", "exp", "iat", "iss", "nonce", "sid", "sub"];

@@ -3,14 +3,16 @@
 use postern_app::admin::AuditQuery;
 use postern_app::applications::ApplicationFields;
 use postern_core::model::Role;
+use postern_core::testing::Authenticator;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use super::client::{
-    ALL_SCOPES, CALLBACK, CONTINUE_LINK, Client, DISCOVERY, LEVELS, PKCE, SILENT, VERIFIER, assert_error,
-    assert_error_page, click, create_group, declare, destination, navigate, portal, settings, url,
+    ALL_SCOPES, CALLBACK, Client, DISCOVERY, LEVELS, PKCE, SILENT, VERIFIER, assert_error, assert_error_page, click,
+    create_group, declare, destination, navigate, portal, settings, url,
 };
 use crate::http::accounts::{ADA, GRACE, forms, signed_in};
+use crate::http::accounts_step_up::add_key;
 use crate::http::admin_console::operator;
 use crate::http::helpers::{ADDRESS, enrol_totp};
 
@@ -177,11 +179,11 @@ async fn my_applications_lists_those_with_a_start_page_that_admit_the_account() 
         Client::register(&app, fields).await;
     }
     let page = browser.open("/account").await;
-    assert_eq!(page.texts(".applications a"), ["Code", "Wiki"]);
-    assert_eq!(
-        page.attributes(".applications a", "href"),
-        ["https://code.example.org/login", "https://wiki.example.org/"]
-    );
+    assert_eq!(page.texts(".tile-name"), ["Code", "Wiki"]);
+    assert_eq!(page.attributes(".tile", "href"), ["/account/add/passkey", "https://wiki.example.org/"]);
+    add_key(&mut browser, &mut Authenticator::new(1)).await;
+    let page = browser.open("/account").await;
+    assert_eq!(page.attributes(".tile", "href"), ["https://code.example.org/login", "https://wiki.example.org/"]);
 }
 
 #[tokio::test]
@@ -196,14 +198,13 @@ async fn sample_application_of_the_demo_shows_sign_in_step_up_and_sign_out() {
     let page = click(&mut browser, &start, ".next-step a").await;
     let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
     let code = page.texts(".demo-panel .digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
-    let new_account = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-    let back = click(&mut browser, &new_account, CONTINUE_LINK).await;
+    let back = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
     let page = go_back(&mut browser, &back).await;
     assert_shows(&page, LEVELS[0]);
     assert_shows(&page, ADDRESS);
 
     let level_2 = "a[href$='level%3A2']";
-    click(&mut browser, &page, level_2).await.page(403, "Sample application needs a second factor");
+    click(&mut browser, &page, level_2).await.page(200, "Add a passkey");
     enrol_totp(&app, &mut browser).await;
     let back = click(&mut browser, &page, level_2).await;
     let page = go_back(&mut browser, &back).await;

@@ -166,8 +166,9 @@ async fn copy_of_the_accounts_cookie_signs_out_once_and_shows_in_the_activity() 
     client.assert_revoked(&first).await;
     app.services().upkeep.catch_up().await.expect("a store");
     app.advance(MINUTE);
-    let account = pass_email_step(&app, &mut browser, ADA).await;
-    assert!(account.text().contains("Signed out"), "{}", account.text());
+    pass_email_step(&app, &mut browser, ADA).await;
+    let activity = browser.open("/account/activity").await;
+    assert!(activity.text().contains("Signed out"), "{}", activity.text());
 
     let second = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     copy.post_form(forms::SIGN_OUT, &[]).await;
@@ -259,8 +260,8 @@ async fn account_page_signs_out_one_device_whose_session_has_timed_out() {
     for (client, tokens, name, listed) in [(&notes, on_phone, "Notes", 3), (&terminal, program, "Terminal", 2)] {
         let tokens = client.renew(&tokens).await;
         assert_eq!(session_count(&mut laptop).await, listed);
-        let page = laptop.open("/account").await;
-        assert!(page.texts("li.row p.small").iter().any(|text| text == name), "{}", page.text());
+        let page = laptop.open("/account/security").await;
+        assert!(page.texts(".item-applications > span").iter().any(|text| text == name), "{}", page.text());
         let page = laptop.submit(&page, forms::SIGN_OUT_DEVICE, &[("device", &device_with(&app, name).await)]).await;
         assert!(page.text().contains("The device is signed out."), "{}", page.text());
         client.assert_revoked(&tokens).await;
@@ -384,7 +385,7 @@ async fn slow_tokens_in_daily_use_work_for_90_days_on_three_devices() {
         println!("day {day}");
         for hours in [16, 4, 4] {
             app.advance(hours * HOUR);
-            pass_email_step(&app, &mut laptop, ADA).await.page(200, "Your account");
+            pass_email_step(&app, &mut laptop, ADA).await.page(200, "Your applications");
             wiki.sign_in(&mut laptop, &[ALL_SCOPES]).await;
         }
         app.services().oidc.end_invalid_grants().await.expect("a store");

@@ -6,6 +6,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
+use testkit::phone::Phone;
 
 use super::client::{
     ALL_SCOPES, CONTINUE_LINK, Client, LEVELS, SILENT, Tokens, assert_error, click, create_group, portal, settings,
@@ -15,7 +16,6 @@ use crate::http::accounts::{
     signed_in, wait_for_code,
 };
 use crate::http::accounts_step_up::add_key;
-use crate::http::helpers::enrol_totp;
 
 /// The flags "backup eligible" and "backed up" of the authenticator data.
 const SYNCED: u8 = 0x18;
@@ -38,7 +38,7 @@ async fn trusted_browser(app: &TestApp, owner: &Owner) -> Browser {
     browser.post_form(forms::TOTP, &[("code", &owner.next_code(app)), ("trust", "yes")]).await;
     browser.post_form(forms::SIGN_OUT, &[]).await;
     app.advance(721);
-    pass_email_step(app, &mut browser, ADA).await.page(200, "Your account");
+    pass_email_step(app, &mut browser, ADA).await.page(200, "Your applications");
     browser
 }
 
@@ -49,12 +49,14 @@ async fn default_minimum_level_leads_to_enrolment_whatever_the_request_says() {
     for acr_values in ["", LEVELS[0], "urn:postern:level:0", "unknown"] {
         assert_eq!(client.error(&mut browser, &[SILENT, ("acr_values", acr_values)]).await, "interaction_required");
     }
-    let notice = client.authorize(&mut browser, &[("acr_values", LEVELS[0])]).await;
-    notice.page(403, "Notes needs a second factor");
-    let account = click(&mut browser, &notice, "main > a").await;
-    click(&mut browser, &account, CONTINUE_LINK).await.page(403, "Notes needs a second factor");
-    enrol_totp(&app, &mut browser).await;
-    let tokens = client.finish(&click(&mut browser, &account, CONTINUE_LINK).await).await;
+    let card = client.authorize(&mut browser, &[("acr_values", LEVELS[0])]).await;
+    assert!(card.text().contains("To open Notes, you need a passkey or an authenticator app."), "{}", card.text());
+    let scan = browser.submit(&card, "/forms/account/totp/begin", &[]).await;
+    let uri = scan.attribute("a[href^='otpauth:']", "href").expect("a link");
+    let code = Phone::scan(&uri).code_at(app.unix_time());
+    let codes = browser.post(&scan, "/forms/account/totp/check", &[("code", &code)]).await;
+    codes.page(200, "Save your recovery codes");
+    let tokens = client.finish(&click(&mut browser, &codes, CONTINUE_LINK).await).await;
     assert_eq!(authentication(&tokens), json!([LEVELS[0], ["mfa", "otp"], app.unix_time()]));
 }
 
@@ -68,7 +70,7 @@ async fn acr_values_lead_to_step_up_and_acr_names_the_requested_level() {
     let tokens = client.sign_in(&mut browser, &[]).await;
     assert_eq!(authentication(&tokens), json!([LEVELS[1], ["mfa", "otp"], app.unix_time()]));
     let level_3 = ("acr_values", LEVELS[2]);
-    client.authorize(&mut browser, &[level_3]).await.page(403, "Wiki needs a security key");
+    client.authorize(&mut browser, &[level_3]).await.page(200, "Add a passkey");
 
     add_key(&mut owner.browser, &mut key).await;
     assert_eq!(client.error(&mut browser, &[level_3, SILENT]).await, "interaction_required");

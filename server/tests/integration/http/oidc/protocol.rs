@@ -343,7 +343,7 @@ async fn every_response_of_a_sign_in_lets_a_pop_up_keep_its_opener() {
         };
         trail.push(browser.post(page, form, &[(name, &value)]).await);
     }
-    let back = click(&mut browser, trail.last().expect("the offer of a passkey"), "main .actions a").await;
+    let back = click(&mut browser, trail.last().expect("the offer of a passkey"), "main .links a").await;
     client.code_in(&back);
     assert_eq!(back.status, 200, "CSP form-action would block a redirect");
     app.advance(1);

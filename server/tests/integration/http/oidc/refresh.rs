@@ -38,7 +38,7 @@ async fn refresh_token_survives_its_session_and_expires_30_days_after_its_last_u
     app.advance(DAY - HOUR);
     assert_eq!(client.error(&mut browser, &[SILENT]).await, "login_required");
     let mut tokens = client.renew(&first).await;
-    pass_email_step(&app, &mut browser, ADA).await.page(200, "Your account");
+    pass_email_step(&app, &mut browser, ADA).await.page(200, "Your applications");
     app.services().admin.set_display_name(&ADA, "Ada").await.expect("an account");
     app.services().upkeep.catch_up().await.expect("a store");
     for _ in 0..2 {

@@ -60,7 +60,7 @@ async fn button_in_email_follows_the_tab_that_requested_the_newest_code() {
     app.advance(MINUTE);
     let (_, code) = request_code(&app, &mut browser, &portal_tab, forms::SEND).await;
     let page = browser.open(&CodeForm::SignIn.link()).await;
-    browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
+    browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your applications");
 }
 
 #[tokio::test]
@@ -157,7 +157,7 @@ async fn later_steps_of_an_old_page_start_again_with_the_application() {
         (&factor_page, forms::SWITCH_EMAIL, &[]),
     ] {
         let page = browser.clone().submit(page, form, inputs).await;
-        assert!(page.has_form(forms::SEND) && page.text().contains("to open Wiki"), "{form}: {}", page.text());
+        assert!(page.has_form(forms::SEND) && page.text().contains("Sign in to Wiki"), "{form}: {}", page.text());
     }
 }
 
@@ -203,11 +203,13 @@ async fn going_back_after_a_sign_in_links_to_the_application_without_a_new_code(
 }
 
 #[tokio::test]
-async fn sign_in_link_in_the_header_keeps_the_application() {
+async fn help_page_keeps_the_application() {
     let (app, client, _) = portal().await;
     let mut browser = app.browser();
     let page = client.authorize(&mut browser, &[]).await;
-    let page = click(&mut browser, &page, ".nav-person a").await;
+    let help = click(&mut browser, &page, "main .links a").await;
+    help.page(200, "Help with signing in");
+    let page = click(&mut browser, &help, "main a.button").await;
     client.finish(&pass_email_step_on(&app, &mut browser, &page, ADA).await).await;
 }
 
@@ -228,7 +230,12 @@ async fn trying_again_after_an_outage_keeps_the_application() {
     for error in <[TestResponse; 3]>::from(errors) {
         error.page(503, "temporarily unavailable");
         let page = click(&mut browser, &error, "main a.button").await;
-        assert!(page.has_form(forms::SEND) && page.text().contains("to open Wiki"), "{}: {}", error.path, page.text());
+        assert!(
+            page.has_form(forms::SEND) && page.text().contains("Sign in to Wiki"),
+            "{}: {}",
+            error.path,
+            page.text()
+        );
     }
 }
 

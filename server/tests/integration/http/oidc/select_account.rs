@@ -31,7 +31,7 @@ async fn choosing_another_account_keeps_the_application_and_the_tokens_of_the_fi
     let ada = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
     let page = client.authorize(&mut browser, &[ALL_SCOPES, SELECT]).await;
     let page = browser.submit(&page, SWITCH, &[]).await;
-    assert!(page.text().contains("to open Wiki"), "{}", page.text());
+    assert!(page.text().contains("Sign in to Wiki"), "{}", page.text());
     assert_eq!(address_field(&page), "");
     let grace = client.finish(&pass_email_step_on(&app, &mut browser, &page, GRACE).await).await;
     assert_eq!(grace.claims["email"], GRACE);

@@ -6,8 +6,8 @@ use postern_core::model::Timestamp;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
 
-use super::client::{ALL_SCOPES, Client, SILENT, assert_error, portal};
-use crate::http::accounts::ADA;
+use super::client::{ALL_SCOPES, CONTINUE_LINK, Client, SILENT, assert_error, click, portal};
+use crate::http::accounts::{ADA, signed_in};
 
 const DAY_SECS: u64 = 24 * 60 * 60;
 
@@ -118,9 +118,25 @@ async fn tokens_of_the_old_level_work_until_a_stricter_level_starts() {
     let from = Timestamp::from_secs((app.unix_time() + 600).cast_signed());
     change_wiki(&app, json!({ "level": 2, "level_from": from.rfc3339() })).await;
     app.advance(599);
-    let tokens = client.renew(&client.sign_in(&mut browser, &[ALL_SCOPES]).await).await;
+    let tokens = client.renew(&client.sign_in(&mut browser, &[ALL_SCOPES, SILENT]).await).await;
     client.userinfo(&tokens.access).await.expect(200);
     app.advance(1);
     client.assert_revoked(&tokens).await;
     assert!(client.callback(&client.authorize(&mut browser, &[SILENT]).await).contains_key("error"));
+}
+
+#[tokio::test]
+async fn prompt_before_a_stricter_level_can_be_skipped_and_comes_once_a_day() {
+    let (app, client, mut browser) = portal().await;
+    let from = Timestamp::from_secs((app.unix_time() + 7 * DAY_SECS).cast_signed());
+    change_wiki(&app, json!({ "level": 2, "level_from": from.rfc3339() })).await;
+    let prompt = client.authorize(&mut browser, &[]).await;
+    assert!(prompt.text().contains("Wiki needs a passkey or an authenticator app"), "{}", prompt.text());
+    client.finish(&click(&mut browser, &prompt, CONTINUE_LINK).await).await;
+
+    app.advance(DAY_SECS - 1);
+    let mut other_device = signed_in(&app, ADA).await;
+    client.sign_in(&mut other_device, &[]).await;
+    app.advance(1);
+    client.authorize(&mut other_device, &[]).await.page(200, "Add a passkey");
 }

@@ -1,0 +1,32 @@
+//! `/sign-in/help`: what to do if signing in does not work.
+
+use crate::i18n::{Message, support_contact};
+use crate::ui::prelude::*;
+
+pub fn routes() -> Routes {
+    Routes::new().public_page(Page::Help, load_page).sign_in_steps()
+}
+
+async fn load_page() -> UiResult {
+    let contact = support_contact(site().support.as_deref());
+    Ok(Reply::page(t!("sign-in-help"), &[], view! { <HelpPage contact /> }))
+}
+
+#[component]
+pub fn HelpPage(contact: String) -> impl IntoView {
+    let topics = [
+        message!("sign-in-help-no-passkey"),
+        message!("sign-in-help-no-email"),
+        message!("sign-in-help-lost"),
+        Message::new(t!("sign-in-help-locked-out"), t!("sign-in-help-locked-out", "text", contact = contact)),
+    ];
+    let topic = |Message { title, text }| view! { <section><h2>{title}</h2><p class="quiet">{text}</p></section> };
+    view! {
+        <CardPage>
+            <Emblem icon=IconName::LifeBuoy />
+            <Heading title=t!("sign-in-help") />
+            {topics.map(topic)}
+            <ButtonLink label=t!("sign-in-help-back") href=Page::SignIn.path() />
+        </CardPage>
+    }
+}
