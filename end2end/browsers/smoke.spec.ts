@@ -30,7 +30,7 @@ async function mailedCode(browser: Browser, origin: string): Promise<string> {
 async function signIn(browser: Browser, origin: string) {
   await browser.open(`${origin}/sign-in`);
   await browser.fill("Email address", ADA);
-  await browser.press("Send code");
+  await browser.press("Email me a code");
   await browser.waitForText(texts.enterEmailCode);
   const code = await mailedCode(browser, origin);
   await browser.open(`${origin}/sign-in`);
@@ -42,18 +42,21 @@ for (const scripts of [true, false]) {
     const browser = await start({ scripts });
     await signIn(browser, portal.origin);
     await browser.waitForText("Your account has been created.");
-    await browser.open(`${portal.origin}/totp`);
-    await browser.press(texts.showQr);
+    await browser.follow("Add a sign-in method");
+    await browser.press("Use an authenticator app");
     await browser.waitForText(texts.connectTotp);
+    await browser.press("Can’t scan it?");
     const app = new TotpApp((await browser.text("#key")).replace(/\s/gu, ""));
     await browser.enter("Code from the app", app.now());
     await browser.waitForText("Save your recovery codes");
     const codes = await browser.texts("ol.codes li");
     expect(codes).toHaveLength(10);
     await browser.follow("I’ve saved them");
-    await browser.waitForText("10 of 10 codes left.");
+    await browser.waitForText("Authenticator app has been added.");
     await browser.back();
-    await browser.open(`${portal.origin}/account`);
+    await browser.open(`${portal.origin}/account/security`);
+    await browser.waitForText("10 of 10 codes left");
+    await browser.press(ADA);
     await browser.press("Sign out");
 
     const again = await start({ scripts });
@@ -109,7 +112,7 @@ test("registered security key verifies", { tag: "@firefox-only" }, async ({ port
   await browser.addSecurityKey();
   await browser.open(`${portal.origin}/security-keys`);
   await browser.press("Register key");
-  await browser.waitForText("Security key 1 is registered.");
+  await browser.waitForText("Security key is registered.");
   await browser.press("Try it now");
-  await browser.waitForText("Security key 1 works.");
+  await browser.waitForText("Security key works.");
 });

@@ -1,4 +1,4 @@
-// Pages for single actions, which the account page links to.
+// Pages for single actions, which the security and profile pages link to.
 import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
@@ -7,7 +7,7 @@ import { t } from "./i18n.ts";
 
 export class RemoveFactor extends BasePage {
   async confirm() {
-    await this.press("Remove factor");
+    await this.press("Remove method");
   }
 }
 
@@ -17,7 +17,7 @@ export class EndSessions extends BasePage {
   }
 
   async confirm() {
-    await this.press("End other sessions");
+    await this.press("Sign out other devices");
   }
 }
 

@@ -3,79 +3,148 @@ import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { t } from "./i18n.ts";
 
-type Part = "Factors" | "Recovery codes" | "Devices" | "App passwords" | "Activity" | "Your data";
+const PATHS = {
+  Applications: "/account",
+  Security: "/account/security",
+  Activity: "/account/activity",
+  "Profile and data": "/account/profile",
+};
 
+/** What the security page says about a session. Only the last two are level 3. */
+const SIGNED_IN_WITH = {
+  "email only": "You signed in with an email code only.",
+  "a code": "You are signed in with email and a second code.",
+  "a recovery code": "You are signed in with email and a recovery code.",
+  "a key": "You are signed in with email and a key, the strongest level.",
+  "a passkey": "You signed in with a passkey, the strongest level.",
+};
+
+type Part = "Sign-in methods" | "Recovery codes" | "Devices" | "Recent events" | "Email address" | "Your data";
+
+/** The pages under the top bar. Actions go to their page first; locators need `show`. */
 export class Account extends BasePage {
   constructor(page: Page, monitor: Monitor) {
-    super(page, monitor, "/account");
+    super(page, monitor, PATHS.Applications);
+  }
+
+  /** Loads one of the pages by its link in the top bar. */
+  async show(name: keyof typeof PATHS) {
+    if (name === "Profile and data") await this.openMenu();
+    await this.followLink(name, this.page.getByRole("banner"));
+    expect(new URL(this.page.url()).pathname).toBe(PATHS[name]);
+  }
+
+  /** The button that opens the account menu. */
+  get menu() {
+    return this.page.locator(".account-menu > summary");
+  }
+
+  async openMenu() {
+    if ((await this.page.locator(".account-menu[open]").count()) === 0) await this.menu.click();
+  }
+
+  async signOut() {
+    await this.openMenu();
+    await this.navigate(() => this.page.locator(".account-menu").getByRole("button").click());
+  }
+
+  /** The applications on the home page. */
+  get tiles() {
+    return this.page.locator(".tiles").getByRole("link");
+  }
+
+  /** The suggestion on the home page. */
+  get offer() {
+    return this.page.locator(".nudge");
+  }
+
+  async expectHome() {
+    await this.expectHeading("Your applications");
+  }
+
+  /** Expects the home page of an account that has no display name. */
+  async expectAddress(address: string) {
+    await this.expectHome();
+    await expect(this.menu).toHaveText(address);
   }
 
   part(name: Part): Locator {
     return this.page.getByRole("region", { name: t(name), exact: true });
   }
 
+  /** The second factors on the security page. The row of the email code is not among them. */
   get factors() {
-    return this.part("Factors").locator("li.row");
+    return this.part("Sign-in methods").getByRole("listitem").filter({ has: this.page.locator("summary") });
+  }
+
+  get factorNames() {
+    return this.factors.locator(".item-title strong");
   }
 
   factor(name: string) {
-    return this.factors.filter({ has: this.page.getByRole("heading", { name: t(name), exact: true }) });
+    return this.factors.filter({ has: this.page.locator(".item-title strong").getByText(t(name), { exact: true }) });
   }
 
-  /** The devices of the account, the current one first. */
+  /** The devices on the security page, the current one first, and then the app passwords. */
   get devices() {
     return this.part("Devices").getByRole("listitem");
   }
 
   get events() {
-    return this.part("Activity").getByRole("listitem");
+    return this.part("Recent events").getByRole("listitem");
   }
 
-  get offer() {
-    return this.page.locator(".offer");
+  async expectSignedInWith(method: keyof typeof SIGNED_IN_WITH) {
+    await this.showSecurity();
+    await expect(this.page.locator(".signed-in-with")).toHaveText(SIGNED_IN_WITH[method]);
   }
 
-  fact(name: string) {
-    return this.page.locator(".facts div").filter({ has: this.page.getByText(name, { exact: true }) }).locator("dd");
+  /** Opens the card on which a method is chosen. */
+  async startAdding() {
+    await this.showSecurity();
+    await this.followLink("Add another method");
   }
 
-  async expectAddress(address: string) {
-    await this.expectHeading("Your account");
-    await expect(this.fact("Email address")).toHaveText(address);
-  }
-
-  async expectLevel(level: number, meaning: string) {
-    await expect(this.fact("This session")).toContainText(`Level ${level} of 3: ${meaning}.`);
-  }
-
-  async rename(name: string, to: string) {
+  async showDetails(name: string) {
+    await this.showSecurity();
     const row = this.factor(name);
-    if (!(await row.getByLabel(t("New name")).isVisible())) await row.locator("summary").click();
-    await this.fillUnrestricted(row.getByLabel(t("New name")), to);
-    await this.navigate(() => row.getByRole("button", { name: t(/^Save name/) }).click());
+    if ((await row.locator("details[open]").count()) === 0) await row.locator("summary").click();
+  }
+
+  /** The field of the page that renames a factor. */
+  get newName() {
+    return this.page.getByLabel(t("New name"));
+  }
+
+  async startRenaming(name: string) {
+    await this.showDetails(name);
+    await this.followLink(/^Rename /, this.factor(name));
+  }
+
+  /** Also works on the page that has just rejected a name. */
+  async rename(name: string, to: string) {
+    if (!(await this.newName.isVisible())) await this.startRenaming(name);
+    await this.fillUnrestricted(this.newName, to);
+    await this.press("Save name");
   }
 
   /** Opens the page that confirms the removal. */
   async startRemoval(name: string) {
-    const row = this.factor(name);
-    await row.locator("summary").click();
-    await this.navigate(() => row.getByRole("link", { name: `${t("Remove factor")}: ${t(name)}` }).click());
+    await this.showDetails(name);
+    await this.followLink(/^Remove /, this.factor(name));
   }
 
   async renewCodes() {
-    const button = this.page.getByRole("button", { name: t("Show 10 new codes") });
-    if (!(await button.isVisible())) await this.part("Recovery codes").locator("summary").click();
-    await this.navigate(() => button.click());
+    await this.showSecurity();
+    await this.press("Get new codes");
   }
 
   async signOutDevice(nth: number) {
+    await this.showSecurity();
     await this.navigate(() => this.devices.nth(nth).getByRole("button", { name: t(/^Sign out/) }).click());
   }
 
-  /** On a phone the button is in the menu. */
-  async signOut() {
-    const button = this.page.getByRole("button", { name: t("Sign out") });
-    if ((await button.count()) === 0) await this.expand("Menu");
-    await this.navigate(() => button.first().click());
+  private async showSecurity() {
+    if (new URL(this.page.url()).pathname !== PATHS.Security) await this.show("Security");
   }
 }

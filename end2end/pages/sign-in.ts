@@ -36,7 +36,7 @@ export class SignIn extends BasePage {
 
   async requestCode(address: string) {
     await this.address.fill(address);
-    await this.press("Send code");
+    await this.press("Email me a code");
   }
 
   get passkey() {
@@ -57,7 +57,7 @@ export class SignIn extends BasePage {
 
   /** Cancels the sign-in at the second factor. */
   async startOver() {
-    await this.press("Start over");
+    await this.press("Not you?");
   }
 
   async expectSecondFactor() {

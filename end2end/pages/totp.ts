@@ -34,14 +34,6 @@ export class Totp extends BasePage {
     await this.press(texts.showQr);
   }
 
-  /** Shows the QR code for another app of an account. */
-  async addAnother(name: string) {
-    await this.open();
-    await this.expand("Add another app");
-    await this.fillUnrestricted(this.page.getByLabel(t("Name of the app")), name);
-    await this.press(texts.showQr);
-  }
-
   /** Returns the setup key for manual entry. */
   async key(): Promise<string> {
     return ((await this.shownKey.textContent()) ?? "").trim();

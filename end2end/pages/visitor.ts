@@ -6,6 +6,7 @@ import { FormClient, extract } from "../fixtures/form-client.ts";
 import type { MailServer } from "../fixtures/mail.ts";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { Account } from "./account.ts";
+import { AddMethod } from "./add-method.ts";
 import { Admin } from "./admin.ts";
 import { AppPassword } from "./app-password.ts";
 import { ChangeAddress, DeleteAccount, EndSessions, RemoveFactor } from "./account-actions.ts";
@@ -27,6 +28,8 @@ import { VaultPage } from "./vault.ts";
 
 export const ADA = "ada@example.org";
 
+const CARDS = { totp: "/account/add/app", hotp: "/account/add/token" };
+
 export class Visitor {
   readonly overview: Overview;
   readonly emailCode: EmailCode;
@@ -39,6 +42,7 @@ export class Visitor {
   readonly signIn: SignIn;
   readonly stepUp: Challenge;
   readonly account: Account;
+  readonly addMethod: AddMethod;
   readonly saveToAccount: SaveToAccount;
   readonly recoveryCodes: RecoveryCodes;
   readonly removeFactor: RemoveFactor;
@@ -77,6 +81,7 @@ export class Visitor {
     this.signIn = new SignIn(page, monitor);
     this.stepUp = new Challenge(page, monitor, "/step-up");
     this.account = new Account(page, monitor);
+    this.addMethod = new AddMethod(page, monitor);
     this.saveToAccount = new SaveToAccount(page, monitor);
     this.recoveryCodes = new RecoveryCodes(page, monitor);
     this.removeFactor = new RemoveFactor(page, monitor, "/account/remove");
@@ -139,21 +144,35 @@ export class Visitor {
     return this.clientSecret.pair();
   }
 
-  /** Enrols an app whose codes are computed by oathtool. Ends on the account page if there is an account. */
+  /** Enrols an app whose codes are computed by oathtool. Ends on the home page if there is an account. */
   async enrolTotp(): Promise<TotpApp> {
-    return new TotpApp(await this.enrol("/totp", (key) => new TotpApp(key).now()));
+    return new TotpApp(await this.enrol("totp", (key) => new TotpApp(key).now()));
   }
 
   /** Enrols a token with the code for counter 0. Returns the key for oathtool. */
   enrolHotp(): Promise<string> {
-    return this.enrol("/hotp", (key) => hotpCode(key, 0));
+    return this.enrol("hotp", (key) => hotpCode(key, 0));
   }
 
-  private async enrol(path: string, firstCode: (key: string) => string): Promise<string> {
-    await this.forms.submit(await this.forms.get(path), `/forms${path}/begin`);
+  /** Adds the key that is plugged in to the account, under its default name. Ends on the home page. */
+  async addKey() {
+    await this.addMethod.open();
+    await this.addMethod.addPasskey();
+    const codes = await this.recoveryCodes.codes();
+    if (codes.length === 0) return;
+    this.firstCodes = codes;
+    await this.recoveryCodes.confirmSaved();
+  }
+
+  /** An account enrols on its cards, a visitor in the walkthrough. */
+  private async enrol(kind: keyof typeof CARDS, firstCode: (key: string) => string): Promise<string> {
+    const isAccount = (await this.page.request.get(CARDS[kind], { maxRedirects: 0 })).ok();
+    const path = isAccount ? CARDS[kind] : `/${kind}`;
+    const forms = isAccount ? `/forms/account/${kind}` : `/forms/${kind}`;
+    await this.forms.submit(await this.forms.get(path), `${forms}/begin`);
     const html = await this.forms.get(path);
     const key = extract(html, /\?secret=([A-Z2-7]+)/);
-    const response = await this.forms.submit(html, `/forms${path}/check`, { code: firstCode(key) });
+    const response = await this.forms.submit(html, `${forms}/check`, { code: firstCode(key) });
     if (response.ok()) {
       // The response to an account's first second factor is the page with its recovery codes.
       this.firstCodes = extract(await response.text(), /<ol[^>]*codes(.*?)<\/ol>/s).match(/(\w{4}-){4}\w{4}/g) ?? [];

@@ -1,6 +1,7 @@
 // Accessibility and layout. The slow tier checks every page in every state and language, the fast tier the main pages.
-import { test } from "../fixtures/test.ts";
 import { allScenarios } from "../visual/all-scenarios.ts";
+import { COMPANY, test } from "../visual/company.ts";
+import { companyScenarios } from "../visual/company-scenarios.ts";
 import { RULES, appPasswordScenario, applicationScenario } from "../visual/gate-scenarios.ts";
 import { inspect } from "../visual/inspect.ts";
 import { storeOutageScenario } from "../visual/scenarios.ts";
@@ -10,6 +11,8 @@ test("walkthrough and account pages pass axe and do not overflow", async ({ visi
   await inspect(visitor.page, "overview-new");
   await visitor.signInByEmail();
   await inspect(visitor.page, "account-made");
+  await visitor.account.show("Security");
+  await inspect(visitor.page, "security-new");
 });
 
 for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "de-DE", "@de"]] as const) {
@@ -32,6 +35,14 @@ for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "
       test("forward auth pages pass axe and do not overflow", async ({ browser, portal }) => {
         await applicationScenario(browser, portal, ({ page }) => (state) => inspect(page, state));
       });
+    });
+
+    test.describe(() => {
+      test.use(COMPANY);
+
+      for (const [name, scenario] of Object.entries(companyScenarios)) {
+        test(`${name} pages of a company pass axe and do not overflow`, ({ company }) => scenario(company, inspect));
+      }
     });
 
     test.describe(() => {

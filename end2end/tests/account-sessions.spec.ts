@@ -1,5 +1,6 @@
 // The sessions of an account, and how its owner ends them: one at a time, all at once, or by the link in an email.
 import { expect, test } from "../fixtures/test.ts";
+import { texts } from "../pages/texts.ts";
 import { ADA } from "../pages/visitor.ts";
 
 test.use({ mailDelivery: "mail server" });
@@ -9,9 +10,9 @@ test("session ended from another browser gets 401 at its next request", { tag: "
   await visitor.signInByEmail();
   await other.signInByEmail();
   const { account } = visitor;
-  await account.reload();
+  await account.show("Security");
   await expect(account.devices).toHaveCount(2);
-  await expect(account.devices.first()).toContainText("this device");
+  await expect(account.devices.first()).toContainText("This device");
   await expect(account.devices.nth(1)).toContainText("Chrome on Linux");
   await account.signOutDevice(1);
   await account.expectMessage("The device is signed out.", "Anyone using it has to sign in again.");
@@ -22,8 +23,8 @@ test("session ended from another browser gets 401 at its next request", { tag: "
   await other.account.expectHeading("You are signed out");
   expect(other.monitor.document(other.page).status).toBe(401);
   await other.account.press("Sign in again");
-  await other.signIn.expectHeading("Sign in");
-  await account.reload();
+  await other.signIn.expectHeading(texts.signIn);
+  await account.open();
   await account.expectAddress(ADA);
 });
 
@@ -31,8 +32,8 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   const others = [await newVisitor(), await newVisitor()];
   for (const one of [visitor, ...others]) await one.signInByEmail();
   const { account, endSessions } = visitor;
-  await account.reload();
-  await account.followLink("End all other sessions");
+  await account.show("Security");
+  await account.followLink("Sign out all other devices");
   await expect(endSessions.page.getByText("You are signed in on 2 other devices. You stay signed in here.")).toBeVisible();
   await endSessions.confirm();
   await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
@@ -49,10 +50,12 @@ test("enabling two-factor authentication ends other sessions and rejects their f
   const other = await newVisitor();
   await visitor.signInByEmail();
   await other.signInByEmail();
+  await other.account.show("Profile and data");
   await visitor.enrolTotp();
   await other.account.press("Export data");
   await other.account.expectHeading("You are signed out");
-  await visitor.account.reload();
+  await visitor.account.show("Activity");
+  await expect(visitor.account.events.first()).toBeVisible();
   await expect(visitor.account.events.filter({ hasText: "Data exported" })).toHaveCount(0);
 });
 
@@ -90,7 +93,7 @@ test("'This wasn't me' link opened while signed in shows the result and signs ou
   await notMe.press("This wasn’t me");
   await notMe.expectHeading("Everyone has been signed out");
   await visitor.account.open();
-  await visitor.signIn.expectHeading("Sign in");
+  await visitor.signIn.expectHeading(texts.signIn);
 });
 
 test("truncated 'This wasn't me' link shows an error", { tag: "@slow" }, async ({ visitor }) => {
@@ -99,5 +102,5 @@ test("truncated 'This wasn't me' link shows an error", { tag: "@slow" }, async (
     await visitor.at(path).expectHeading("This link no longer works");
   }
   await visitor.account.followLink("Sign in", visitor.page.getByRole("main"));
-  await visitor.signIn.expectHeading("Sign in");
+  await visitor.signIn.expectHeading(texts.signIn);
 });

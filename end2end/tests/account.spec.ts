@@ -17,6 +17,7 @@ for (const javaScriptEnabled of [true, false]) {
       const { account, deleteAccount, signIn } = visitor;
       await visitor.signInByEmail();
       const app = await visitor.enrolTotp();
+      await account.show("Profile and data");
       await account.followLink("Delete account");
       await deleteAccount.expectHeading("Delete your account?");
       await deleteAccount.type("");
@@ -29,12 +30,14 @@ for (const javaScriptEnabled of [true, false]) {
       const email = await mail?.read(ADA, /: Your account was deleted$/);
       expect(email?.text).not.toContain("/not-me");
       await account.open();
-      await signIn.expectHeading("Sign in");
+      await signIn.expectHeading(texts.signIn);
       await visitor.signInByEmail();
       await account.expectMessage("Your account has been created.");
+      await account.show("Security");
       await expect(account.factors).toHaveCount(0);
-      await expect(account.events).toHaveCount(1);
       expect(visitor.monitor.document(visitor.page).body).not.toContain(app.key);
+      await account.show("Activity");
+      await expect(account.events).toHaveCount(1);
     });
 
     test("removing a factor needs confirmation, with a warning for the last one", async ({ visitor, newVisitor, mail }) => {
@@ -58,8 +61,8 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(removeFactor.page.getByText("you will have to sign in again")).toHaveCount(0);
       await removeFactor.confirm();
       await account.expectMessage("Authenticator app has been removed.");
-      await account.expectLevel(1, "email only");
-      await expect(account.part("Factors")).toContainText("You have not added a second factor.");
+      await account.expectSignedInWith("email only");
+      await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in.");
       await other.signInByEmail();
       await other.account.expectAddress(ADA);
       await account.signOut();
@@ -72,10 +75,10 @@ for (const javaScriptEnabled of [true, false]) {
       await visitor.enrolTotp();
       await account.rename("Authenticator app", "x".repeat(41));
       await account.expectMessage("That name can’t be used.");
-      await expect(account.factor("Authenticator app").getByLabel("New name")).toHaveValue("x".repeat(41));
+      await expect(account.newName).toHaveValue("x".repeat(41));
       await account.rename("Authenticator app", `<b>Ada's</b> "phone" & more`);
       await account.expectMessage("The new name has been saved.");
-      await expect(account.factors.getByRole("heading")).toHaveText([`<b>Ada's</b> "phone" & more`]);
+      await expect(account.factorNames).toHaveText([`<b>Ada's</b> "phone" & more`]);
       await account.signOut();
       await visitor.signInByEmail();
       await expect(signIn.page.locator(".challenge")).toContainText(`<b>Ada's</b> "phone" & more`);
@@ -91,6 +94,7 @@ for (const javaScriptEnabled of [true, false]) {
       await stepUp.expectMessage(texts.wrongCode);
       await stepUp.type(app.next());
       await account.expectMessage("Identity confirmed.", "You will not be asked again for 10 minutes.");
+      await account.show("Activity");
       await expect(account.events.first()).toContainText("Identity confirmed with Authenticator app");
       await stepUp.open();
       await stepUp.followLink("Cancel and change nothing");
@@ -116,6 +120,7 @@ test("changing the email address notifies both addresses and ends other sessions
   await visitor.signInByEmail();
   await other.signInByEmail();
   const { account, changeAddress, signIn } = visitor;
+  await account.show("Profile and data");
   await account.followLink("Change email address");
   await changeAddress.requestCode("grace");
   await changeAddress.expectMessage(texts.notAnAddress);
@@ -133,7 +138,7 @@ test("changing the email address notifies both addresses and ends other sessions
   await changeAddress.expectMessage(texts.notAnEmailCode);
   await changeAddress.type((await mail?.code(GRACE)) ?? "");
   await account.expectMessage(`Your email address is now ${GRACE}.`);
-  await account.expectAddress(GRACE);
+  await expect(account.part("Email address")).toContainText(GRACE);
   for (const to of [ADA, GRACE]) {
     const email = await mail?.read(to, /: The email address of your account was changed$/);
     expect(email?.text).toContain("/not-me?ticket=");
@@ -157,6 +162,7 @@ test("data export contains the account's data but no secrets", async ({ visitor,
   const app = await visitor.enrolTotp();
   const token = await visitor.enrolHotp();
   const codes = visitor.firstCodes;
+  await visitor.account.show("Profile and data");
   const downloadEvent = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export data" }).click();
   const file = await downloadEvent;

@@ -14,7 +14,7 @@ for (const javaScriptEnabled of [true, false]) {
     test("API key issued to a verified email address works until it is disabled", async ({ visitor }) => {
       const { overview, clients, clientSecret, disableClient, page } = visitor;
       await overview.open();
-      await overview.followLink("API");
+      await overview.followLink("API keys");
       await clients.expectHeading("API keys");
       await clients.requestCode(ADA);
       await clients.type(await visitor.readCode());

@@ -9,9 +9,9 @@ test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\n`, ignoreHTTPSErrors:
 test("app password passes forward auth until it is removed", async ({ visitor, portal, request }) => {
   const { account, appPassword } = visitor;
   await visitor.signInByEmail();
-  await account.open();
-  const section = account.part("App passwords");
-  await expect(section).toContainText("You have no app passwords.");
+  await account.show("Security");
+  const passwords = account.devices.filter({ has: account.page.getByText("App password", { exact: true }) });
+  await expect(passwords).toHaveCount(0);
   await account.followLink("Create app password");
   // The only application is preselected.
   await appPassword.create("Calendar");
@@ -19,7 +19,7 @@ test("app password passes forward auth until it is removed", async ({ visitor, p
   const password = (await appPassword.value.textContent()) ?? "";
   expect(password).toMatch(/^postern_[\w-]{64}$/);
   await appPassword.followLink("I’ve saved it");
-  await expect(section.getByRole("listitem")).toContainText(["Calendar"]);
+  await expect(passwords).toContainText(["Calendar"]);
   expect(await account.page.content()).not.toContain(password);
 
   // Simulates the reverse proxy's forward auth request.
@@ -36,7 +36,7 @@ test("app password passes forward auth until it is removed", async ({ visitor, p
   expect(allowed.headers()).toMatchObject({ "remote-email": ADA, "remote-level": "1", authorization: "" });
 
   await account.reload();
-  await expect(section).toContainText("last used just now from 127.0.0.1");
+  await expect(passwords).toContainText("Used just now · 127.0.0.1");
   await account.press("Remove app password: Calendar");
   await account.expectMessage("The app password has been removed.");
   const refused = await request.get(gate, { headers });

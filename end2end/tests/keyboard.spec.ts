@@ -68,19 +68,24 @@ test("HOTP enrolment and resynchronisation work by keyboard", { tag: "@slow" }, 
 });
 
 test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
-  const { overview, signIn, account, totp, recoveryCodes, page } = visitor;
+  const { overview, signIn, account, addMethod, recoveryCodes, page } = visitor;
   await overview.open();
   await enter(overview, link("Sign in"));
   await signInByKeyboard(visitor);
   await account.expectMessage("Your account has been created.");
-  await enter(account, link(/^Authenticator app/));
-  await enter(totp, button(texts.showQr));
-  const app = new TotpApp(await totp.key());
-  await tabTo(totp, totp.code);
+  await enter(account, link("Add a sign-in method"));
+  await enter(addMethod, button("Use an authenticator app"));
+  await tabTo(addMethod, page.locator("summary").filter({ hasText: "Can’t scan it?" }));
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#key")).toBeVisible();
+  const app = new TotpApp(await addMethod.key());
+  await tabTo(addMethod, addMethod.code);
   await page.keyboard.type(app.now());
-  await totp.navigate(() => page.keyboard.press("Enter"));
+  await addMethod.navigate(() => page.keyboard.press("Enter"));
   await enter(recoveryCodes, link("I’ve saved them"));
   await account.expectMessage("Authenticator app has been added.");
+  await tabTo(account, account.menu);
+  await page.keyboard.press("Enter");
   await enter(account, button("Sign out"));
   await signIn.expectMessage("You are signed out.");
 
@@ -90,26 +95,27 @@ test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
   await page.keyboard.type(app.next());
   await signIn.navigate(() => page.keyboard.press("Enter"));
   await enter(signIn, link("Not now"));
-  await account.expectLevel(2, "email and a code, or a trusted browser");
+  await enter(account, link("Security"));
+  await account.expectSignedInWith("a code");
 });
 
 test("requesting, activating and disabling an API key work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, clients, clientSecret, disableClient, outbox, page } = visitor;
   await overview.open();
-  await enter(overview, link("API"));
+  await enter(overview, link("API keys"));
   await tabTo(clients, clients.address);
   await page.keyboard.type("ada@example.org");
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, link("outbox"));
   const emailedCode = await outbox.newestCode();
-  await enter(outbox, link("API"));
+  await enter(outbox, link("API keys"));
   await tabTo(clients, clients.code);
   await page.keyboard.type(emailedCode);
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, button("Email me a key"));
   await enter(clients, link("outbox"));
   const key = await outbox.newestKey();
-  await enter(outbox, link("API"));
+  await enter(outbox, link("API keys"));
   await tabTo(clients, clients.key);
   await page.keyboard.type(key);
   await clients.navigate(() => page.keyboard.press("Enter"));

@@ -54,7 +54,7 @@ test("Apache signs in, steps up for one path and follows a back-channel logout",
   const status = async () => (await page.request.get(`${client.origin}/home`, { maxRedirects: 0 })).status();
   expect(await status()).toBe(200);
   await ada.account.open();
-  await ada.account.press(/^Sign out$/);
+  await ada.account.signOut();
   await expect.poll(status).toBe(302);
 });
 

@@ -3,7 +3,6 @@ import { expect } from "@playwright/test";
 import { TotpApp } from "../fixtures/authenticator.ts";
 import { Monitor } from "../fixtures/monitor.ts";
 import { test } from "../fixtures/relying-party.ts";
-import { texts } from "../pages/texts.ts";
 import { ADA, Visitor } from "../pages/visitor.ts";
 import { signInAsAdministrator } from "../visual/admin-scenarios.ts";
 
@@ -47,6 +46,7 @@ test("sign-out after the session has timed out ends the application's refresh to
   await page.getByRole("link", { name: "Sign in", exact: true }).click();
   await ada.expectTexts(HELLO);
   await ada.account.open();
+  await ada.account.show("Security");
   await expect(ada.account.devices).toHaveCount(1);
   await expect(ada.account.devices).toContainText("Notes");
 
@@ -103,22 +103,19 @@ test("application registered in the console signs in by cross-site POST and form
 test("sample application signs a new person in, and its step-up leads through enrolment", async ({ browser, portal }) => {
   // The monitor cannot read pages that go on by themselves.
   const visitor = new Visitor(await browser.newPage(), new Monitor(portal.origin));
-  const { overview, signIn, totp, page } = visitor;
+  const { overview, signIn, addMethod, page } = visitor;
   await overview.open();
   await overview.followLink("Try a sample application that signs you in with OpenID Connect");
   await overview.followLink("Sign in with OpenID Connect");
   await signIn.requestCode(ADA);
-  await signIn.type(await visitor.readCode());
-  await page.getByRole("link", { name: "Open Sample application" }).click();
+  await signIn.code.fill(await visitor.readCode());
   await expect(page.getByText("urn:postern:level:1")).toBeVisible();
 
   await overview.followLink("Ask for level 2");
-  await overview.followLink("Go to your account");
-  await overview.followLink(/^Authenticator app/);
-  await totp.press(texts.showQr);
-  await totp.code.fill(new TotpApp(await totp.key()).now());
+  await expect(page.getByText("To open Sample application, you need a passkey or an authenticator app.")).toBeVisible();
+  await addMethod.chooseApp();
+  await addMethod.type(new TotpApp(await addMethod.key()).now());
   await page.getByRole("link", { name: "I’ve saved them" }).click();
-  await page.getByRole("link", { name: "Open Sample application" }).click();
   await expect(page.getByText("urn:postern:level:2")).toBeVisible();
 
   await page.getByRole("main").getByRole("link", { name: "Sign out" }).click();

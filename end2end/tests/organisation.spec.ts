@@ -43,8 +43,7 @@ test.describe(() => {
       portal.accounts("invite", ADA);
       await ada.signInByEmail();
       await SecurityKey.plugIn(ada.page);
-      await ada.securityKeys.open();
-      await ada.securityKeys.register();
+      await ada.addKey();
       portal.accounts("role", "grant", ADA, "administrator");
       await admin.open();
       portal.accounts("approve-key", ADA, await ada.page.locator("main dd code").innerText());
@@ -78,7 +77,7 @@ test.describe(() => {
 
     await test.step("staff with a second factor open the application", async () => {
       await new Proxy(context, portal).start();
-      await expect(first.page.getByRole("link", { name: WIKI })).toBeVisible();
+      await expect(first.account.tiles.filter({ hasText: WIKI })).toBeVisible();
       await expect(await openWiki()).toHaveText(`Hello ${PERSON_1}`);
       await admin.followLink("Person 2", admin.rows);
       await expect(admin.rows.filter({ hasText: WIKI })).toContainText("this needs level 2");
@@ -93,6 +92,7 @@ test.describe(() => {
       await second.page.getByLabel("First code").fill("969429");
       await second.page.getByLabel("Next code").fill(hotpCode("GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ", 4));
       await second.account.press("Confirm token");
+      await second.recoveryCodes.confirmSaved();
       await admin.reload();
       await expect(admin.rows).not.toContainText("Not confirmed yet");
     });

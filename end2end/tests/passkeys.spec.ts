@@ -31,24 +31,22 @@ test.describe("account with a passkey", () => {
   test.use({ mailDelivery: "mail server" });
 
   test("passkey sign-in works with autofill and with the button", async ({ visitor }) => {
-    const { account, securityKeys: keys, signIn, page } = visitor;
+    const { account, signIn, page } = visitor;
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
-    await keys.open();
-    await keys.register("This laptop");
-    await account.open();
+    await visitor.addKey();
     await account.signOut();
     // The browser offers the passkey in the field, and the key answers at once.
-    await account.expectHeading("Your account");
-    await account.expectLevel(3, "email and a security key, or a passkey");
+    await account.expectHome();
+    await account.expectSignedInWith("a passkey");
     await key.setUserPresent(false);
     await account.signOut();
-    await signIn.expectHeading("Sign in");
+    await signIn.expectHeading(texts.signIn);
     await expect(signIn.passkey).toBeVisible();
     await expect(signIn.address).toHaveAttribute("autocomplete", "username webauthn");
     await key.setUserPresent(true);
     await signIn.press("Sign in with a passkey");
-    await account.expectHeading("Your account");
+    await account.expectHome();
   });
 
   test("passkey that is offered after a sign-in by code signs in alone", async ({ visitor }) => {
@@ -61,21 +59,21 @@ test.describe("account with a passkey", () => {
     await signIn.second.typeOnly(app.next());
     await signIn.expectHeading("Sign in faster with a passkey");
     await SecurityKey.plugIn(page, KINDS["this device"]);
-    await signIn.press("Create a passkey");
+    await visitor.addMethod.addPasskey();
+    await account.show("Security");
     await expect(account.factors).toHaveCount(2);
     await account.signOut();
-    await account.expectLevel(3, "email and a security key, or a passkey");
+    await account.expectHome();
+    await account.expectSignedInWith("a passkey");
   });
 
   test("removes the passkey from the password manager when the factor is removed", { tag: "@slow" }, async ({ visitor }) => {
-    const { account, removeFactor, securityKeys: keys, page } = visitor;
+    const { account, removeFactor, page } = visitor;
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
-    await keys.open();
-    await keys.register("This laptop");
+    await visitor.addKey();
     expect(await key.credentials()).toHaveLength(1);
-    await account.open();
-    await account.startRemoval("This laptop");
+    await account.startRemoval("Passkey");
     await removeFactor.confirm();
     await expect.poll(() => key.credentials()).toHaveLength(0);
   });
@@ -85,7 +83,7 @@ test.describe("passkey that the store does not have", () => {
   test.use({ mailDelivery: "mail server", settings: { POSTERN_MASTER_KEY: Buffer.alloc(32, 1).toString("base64") } });
 
   test("survives a start on an empty store, and is deleted once it was removed", async ({ visitor, portal }) => {
-    const { account, securityKeys: keys, signIn, page } = visitor;
+    const { account, signIn, page } = visitor;
     // With autofill, the virtual key would answer again on each page that refuses it.
     await page.addInitScript(() => Object.assign(PublicKeyCredential, { isConditionalMediationAvailable: undefined }));
     const signInWithPasskey = async () => {
@@ -95,8 +93,7 @@ test.describe("passkey that the store does not have", () => {
     };
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
-    await keys.open();
-    await keys.register("This laptop");
+    await visitor.addKey();
 
     await portal.restartIn("empty");
     expect(portal.log).toContain("the store is empty");
@@ -105,7 +102,7 @@ test.describe("passkey that the store does not have", () => {
 
     await portal.restartIn(".");
     await signInWithPasskey();
-    await account.expectHeading("Your account");
+    await account.expectHome();
 
     portal.accounts("reset-factors", ADA, "--yes");
     await signInWithPasskey();
@@ -114,12 +111,11 @@ test.describe("passkey that the store does not have", () => {
   });
 
   test("survives a visit to its account in an older backup", async ({ visitor, portal }) => {
-    const { account, securityKeys: keys, page } = visitor;
+    const { account, page } = visitor;
     await visitor.signInByEmail();
     portal.restoreCopyInto("restored");
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
-    await keys.open();
-    await keys.register("This laptop");
+    await visitor.addKey();
     await key.setUserPresent(false);
 
     await portal.restartIn("restored");
@@ -127,7 +123,7 @@ test.describe("passkey that the store does not have", () => {
     // The name is the last thing that the page signals, so its arrival shows that nothing else is under way.
     portal.accounts("set-address", ADA, "countess@example.org");
     await visitor.signInByEmail("countess@example.org");
-    await account.expectHeading("Your account");
+    await account.expectHome();
     await expect.poll(() => key.credentials()).toMatchObject([{ userName: "countess@example.org" }]);
   });
 });

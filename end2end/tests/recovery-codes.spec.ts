@@ -11,24 +11,25 @@ for (const javaScriptEnabled of [true, false]) {
     test.use({ javaScriptEnabled });
 
     test("enabling two-factor authentication creates recovery codes that are shown once", async ({ visitor }) => {
-      const { account, recoveryCodes, totp, page } = visitor;
+      const { account, addMethod, recoveryCodes, page } = visitor;
       await visitor.signInByEmail();
-      await expect(account.part("Recovery codes")).toContainText("You get them when you add a second factor.");
+      await account.show("Security");
+      await expect(account.part("Recovery codes")).toContainText("You get them when you add a method.");
       await expect(page.getByRole("button", { name: "Get recovery codes" })).toHaveCount(0);
-      await totp.open();
-      await totp.choose();
-      await totp.type(new TotpApp(await totp.key()).now());
+      await account.startAdding();
+      await addMethod.chooseApp();
+      await addMethod.type(new TotpApp(await addMethod.key()).now());
       await recoveryCodes.expectHeading("Save your recovery codes");
       const codes = await recoveryCodes.codes();
       expect(new Set(codes).size).toBe(10);
       for (const code of codes) expect(code).toMatch(CODE_PATTERN);
       await expect(page.getByText(`Account: ${ADA}`)).toBeVisible();
       await recoveryCodes.confirmSaved();
-      await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left.");
-      await expect(account.offer).toHaveCount(0);
-      await account.reload();
+      await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left");
+      await account.show("Applications");
+      await expect(account.offer.filter({ hasText: "recovery codes" })).toHaveCount(0);
       const otherResponses = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
-      expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/totp/check"]);
+      expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/account/totp/check"]);
     });
 
     test("saving new recovery codes invalidates the old ones", async ({ visitor, newVisitor }) => {
@@ -80,9 +81,8 @@ test("recovery codes can be copied, downloaded and printed without the rest of t
 
   await page.emulateMedia({ media: null });
   await recoveryCodes.confirmSaved();
-  const row = account.factor("Authenticator app");
-  await row.locator("summary").click();
-  const field = row.getByLabel("New name");
+  await account.startRenaming("Authenticator app");
+  const field = account.newName;
   await field.evaluate((input) => input.removeAttribute("maxlength"));
   await field.fill("");
   await page.keyboard.press("ControlOrMeta+v");
@@ -100,6 +100,7 @@ test("navigating back to the recovery codes creates no new ones", { tag: "@slow"
   await expect(page.goBack()).rejects.toThrow(/ERR_CACHE_MISS/);
   const tab = await visitor.newTab();
   await tab.account.open();
+  await tab.account.show("Activity");
   await expect(tab.account.events.filter({ hasText: "New recovery codes" })).toHaveCount(2);
   expect(visitor.monitor.posts()).toBe(posts);
 });

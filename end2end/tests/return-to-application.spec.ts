@@ -54,8 +54,7 @@ test("Back after a sign-in shows a link to the application", async ({ ada, clien
 test("browser without WebAuthn says what works instead of a passkey, and that works", async ({ visitor, browser, portal }) => {
   await visitor.signInByEmail();
   await SecurityKey.plugIn(visitor.page);
-  await visitor.securityKeys.open();
-  await visitor.securityKeys.register();
+  await visitor.addKey();
 
   const webView = new Visitor(await browser.newPage(), new Monitor(portal.origin));
   await webView.page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
@@ -67,6 +66,6 @@ test("browser without WebAuthn says what works instead of a passkey, and that wo
   await webView.page.reload();
   await webView.signIn.second.chooseMethod("Authenticator app");
   await webView.signIn.second.type(app.next());
-  await webView.account.expectHeading("Your account");
+  await webView.account.expectHome();
   await webView.page.close();
 });

@@ -26,9 +26,9 @@ test("saving a session creates an account that accepts its TOTP factor", { tag: 
 
   await account.expectMessage("Your account has been created.");
   await account.expectAddress(ADA);
-  await account.expectLevel(3, "email and a security key, or a passkey");
-  await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Blue key"]);
-  await expect(account.offer).toContainText("Get your recovery codes");
+  await expect(account.offer).toContainText("Get recovery codes");
+  await account.expectSignedInWith("a key");
+  await expect(account.factorNames).toHaveText(["Authenticator app", "Blue key"]);
   const after = await page.context().cookies();
   expect(after.find(({ name }) => name === "postern")?.value).not.toBe(before?.value);
   await mail?.read(ADA, /: Your account was created$/);
@@ -40,7 +40,7 @@ test("saving a session creates an account that accepts its TOTP factor", { tag: 
   await signIn.second.chooseMethod("Authenticator app");
   await signIn.second.type(app.next());
   await account.expectAddress(ADA);
-  await account.expectLevel(2, "email and a code, or a trusted browser");
+  await account.expectSignedInWith("a code");
 });
 
 test("unselected factor is not saved to the account", { tag: "@slow" }, async ({ visitor }) => {
@@ -51,7 +51,7 @@ test("unselected factor is not saved to the account", { tag: "@slow" }, async ({
   await saveToAccount.tick(/^Authenticator app/).uncheck();
   await saveToAccount.save();
   await account.expectMessage("Your account has been created.");
-  await account.expectLevel(1, "email only");
+  await account.expectSignedInWith("email only");
   await expect(account.factors).toHaveCount(0);
   await totp.open();
   await totp.expectHeading(texts.setUpTotp);
@@ -69,8 +69,8 @@ test("saving a session to an already registered email address is rejected and ad
   await saveToAccount.save();
   await saveToAccount.expectMessage("An account with this email address already exists.");
   await saveToAccount.followLink("Sign in", saveToAccount.page.getByRole("main"));
-  await signIn.expectHeading("Sign in");
-  await visitor.account.open();
+  await signIn.expectHeading(texts.signIn);
+  await visitor.account.show("Security");
   await expect(visitor.account.factors).toHaveCount(0);
 });
 
@@ -93,12 +93,13 @@ test.describe("without scripts", () => {
     await overview.followLink("Save to an account");
     await saveToAccount.save();
     await account.expectMessage("Your account has been created.");
-    await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Hardware token"]);
+    await account.show("Security");
+    await expect(account.factorNames).toHaveText(["Authenticator app", "Hardware token"]);
     await account.signOut();
     await visitor.signInByEmail();
     await signIn.second.chooseMethod("Hardware token");
     await signIn.second.type(hotpCode(token, 1));
     await account.expectAddress(ADA);
-    await account.expectLevel(2, "email and a code, or a trusted browser");
+    await account.expectSignedInWith("a code");
   });
 });

@@ -13,10 +13,14 @@ for (const javaScriptEnabled of [true, false]) {
 
     test("after an app is added, sign-in requires its code and rejects wrong ones", async ({ visitor, newVisitor, mail }) => {
       await visitor.signInByEmail();
-      await visitor.account.followLink(/^Authenticator app/);
-      const app = await visitor.enrolTotp();
-      await visitor.account.expectMessage("Authenticator app has been added.", "You will be asked for it when you next sign in.");
-      await visitor.account.expectLevel(2, "email and a code, or a trusted browser");
+      const { addMethod, recoveryCodes } = visitor;
+      await visitor.account.followLink("Add a sign-in method");
+      await addMethod.chooseApp();
+      const app = new TotpApp(await addMethod.key());
+      await addMethod.type(app.now());
+      await recoveryCodes.confirmSaved();
+      await visitor.account.expectMessage("Authenticator app has been added.", "You can use it from now on.");
+      await visitor.account.expectSignedInWith("a code");
       expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain("Authenticator app");
 
       const other = await newVisitor({ javaScriptEnabled });
@@ -32,29 +36,27 @@ for (const javaScriptEnabled of [true, false]) {
       await signIn.expectMessage(texts.wrongCode);
       await signIn.second.type(app.next());
       await account.expectAddress(ADA);
-      await account.expectLevel(2, "email and a code, or a trusted browser");
+      await account.expectSignedInWith("a code");
       await expect(account.devices).toHaveCount(2);
+      await account.show("Activity");
       await expect(account.events.first()).toContainText("Signed in with Authenticator app");
       await mail?.read(ADA, /: Someone signed in from a new browser$/);
     });
 
     test("second authenticator app gets a distinct name and works for sign-in", async ({ visitor, newVisitor }) => {
-      const { totp, account } = visitor;
+      const { addMethod, account } = visitor;
       await visitor.signInByEmail();
       const first = await visitor.enrolTotp();
-      await totp.addAnother("x".repeat(41));
-      await totp.expectMessage("That name can’t be used.");
-      await expect(totp.page.getByLabel("Name of the app")).toHaveValue("x".repeat(41));
-      await totp.page.getByLabel("Name of the app").fill("Spare phone");
-      await totp.press(texts.showQr);
-      await totp.type(first.next());
-      await totp.expectMessage("That code is from an app that you have already set up.");
-      const spare = new TotpApp(await totp.key());
-      await totp.type(spare.now());
-      await account.expectMessage("Spare phone has been added.");
-      await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Spare phone"]);
-      await totp.open();
-      await totp.expectHeading("Your authenticator apps");
+      await account.startAdding();
+      await addMethod.chooseApp();
+      await addMethod.type(first.next());
+      await addMethod.expectMessage("That code is from an app that you have already set up.");
+      const spare = new TotpApp(await addMethod.key());
+      await addMethod.type(spare.now());
+      await account.expectMessage("Authenticator app 2 has been added.");
+      await expect(account.factorNames).toHaveText(["Authenticator app", "Authenticator app 2"]);
+      await visitor.totp.open();
+      await visitor.totp.expectHeading("Your authenticator apps");
       const other = await newVisitor({ javaScriptEnabled });
       await other.signInByEmail();
       await other.signIn.second.type(spare.next());
@@ -70,7 +72,7 @@ for (const javaScriptEnabled of [true, false]) {
       await visitor.signIn.second.type(hotpCode(token, 0));
       await visitor.signIn.expectMessage(texts.usedOrSkipped);
       await visitor.signIn.second.type(hotpCode(token, 6));
-      await visitor.account.expectLevel(2, "email and a code, or a trusted browser");
+      await visitor.account.expectSignedInWith("a code");
 
       const other = await newVisitor({ javaScriptEnabled });
       await other.signInByEmail();
@@ -84,7 +86,7 @@ for (const javaScriptEnabled of [true, false]) {
       await visitor.signInByEmail();
       await visitor.enrolTotp();
       const [first = "", second = ""] = visitor.firstCodes;
-      await mail?.read(ADA, /new recovery codes/);
+      expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain("recovery codes");
 
       const other = await newVisitor({ javaScriptEnabled });
       const { signIn } = other;
@@ -98,8 +100,10 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(signIn.second.code).toHaveValue("");
       await signIn.second.type(first.toUpperCase().replaceAll("-", " "));
       await other.account.expectMessage("You signed in with a recovery code.", "You have 9 codes left. Cross out the one you used.");
-      await other.account.expectLevel(2, "email and a code, or a trusted browser");
-      await expect(other.account.part("Recovery codes")).toContainText("9 of 10 codes left.");
+      await other.account.expectHeading("Lost a phone or key?");
+      await other.account.open();
+      await other.account.expectSignedInWith("a recovery code");
+      await expect(other.account.part("Recovery codes")).toContainText("9 of 10 codes left");
       const email = await mail?.read(ADA, /: A recovery code was used$/);
       expect(email?.text).toContain("You have 9 codes left.");
       expect(email?.text).not.toContain(first.slice(0, 9));
@@ -120,9 +124,9 @@ for (const javaScriptEnabled of [true, false]) {
       await account.signOut();
       await visitor.signInByEmail();
       await signIn.startOver();
-      await signIn.expectHeading("Sign in");
+      await signIn.expectHeading(texts.signIn);
       await account.open();
-      await signIn.expectHeading("Sign in");
+      await signIn.expectHeading(texts.signIn);
       await expect(signIn.second.code).toHaveCount(0);
     });
 
@@ -146,40 +150,39 @@ for (const javaScriptEnabled of [true, false]) {
 
 for (const keyType of ["a U2F key", "a USB key without user verification", "a USB key with a PIN", "this device"] as const) {
   test(`${keyType} gives assurance level 3 at sign-in`, { tag: keyType === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
-    const { account, signIn, securityKeys: keys, page } = visitor;
+    const { account, signIn, page } = visitor;
     const key = await SecurityKey.plugIn(page, KINDS[keyType]);
     await visitor.signInByEmail();
     await visitor.enrolTotp();
     await mail?.read(ADA, /: A factor was added to your account$/);
-    await keys.open();
-    await keys.register("Blue key");
-    await account.expectMessage("Blue key has been added.");
-    expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain("Blue key");
+    await visitor.addKey();
+    const name = keyType === "this device" ? "Passkey" : "Security key";
+    await account.expectMessage(`${name} has been added.`);
+    expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain(`“${name}”`);
     // Otherwise a passkey signs in as soon as the browser offers it.
     await key.setUserPresent(false);
     await account.signOut();
     await visitor.signInByEmail();
     await signIn.expectSecondFactor();
     await key.setUserPresent(true);
-    await expect(signIn.second.currentMethod).toHaveText("Security key");
+    await expect(signIn.second.currentMethod).toHaveText("Passkey or security key");
     await signIn.second.touch();
     await account.expectAddress(ADA);
-    await account.expectLevel(3, "email and a security key, or a passkey");
+    await account.expectSignedInWith("a key");
   });
 }
 
 test("cloned or unregistered security key is rejected at sign-in", { tag: "@redis" }, async ({ visitor }) => {
-  const { account, signIn, securityKeys: keys, page } = visitor;
+  const { account, signIn, page } = visitor;
   const ownKey = await SecurityKey.plugIn(page);
   await visitor.signInByEmail();
   await visitor.enrolTotp();
-  await keys.open();
-  await keys.register("Blue key");
+  await visitor.addKey();
   await account.signOut();
   await visitor.signInByEmail();
   await ownKey.setSignCount(0);
   await signIn.second.touch();
-  await signIn.expectMessage("There may be a copy of Blue key.");
+  await signIn.expectMessage("There may be a copy of Security key.");
   await ownKey.unplug();
   await SecurityKey.plugIn(page);
   await signIn.second.attemptTouch();
@@ -190,13 +193,12 @@ test("cloned or unregistered security key is rejected at sign-in", { tag: "@redi
 
 test.describe("without scripts", () => {
   test("security key challenge explains that it needs JavaScript, and TOTP sign-in still works", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
-    const { account, securityKeys: keys, page } = visitor;
+    const { account, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail();
     const app = await visitor.enrolTotp();
-    await keys.open();
-    await keys.register();
-    await account.expectMessage("Security key 1 has been added.");
+    await visitor.addKey();
+    await account.expectMessage("Security key has been added.");
     const other = await newVisitor({ javaScriptEnabled: false });
     await other.signInByEmail();
     await other.signIn.expectMessage(texts.noScripts, texts.useAnother);

@@ -9,13 +9,14 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
     await keys.open();
     await keys.expectHeading("Register a security key");
     await keys.register();
-    await keys.expectMessage("Security key 1 is registered.");
+    const name = "transport" in kind && kind.transport === "internal" ? "Passkey" : "Security key";
+    await keys.expectMessage(`${name} is registered.`);
     await keys.expectHeading(texts.tryKey);
     await expect(page.getByText(texts.secondKey)).toBeVisible();
     await expect(keys.fact("Last used at")).toHaveText("not used yet");
     for (let times = 0; times < 3; times++) {
       await keys.verify();
-      await keys.expectMessage("Security key 1 works.");
+      await keys.expectMessage(`${name} works.`);
     }
     const verified = "hasUserVerification" in kind;
     await keys.expectMessage(verified ? texts.keyVerified : texts.keyTouched);
@@ -97,15 +98,14 @@ test("keys can be renamed, removed and registered again", async ({ visitor: { se
   await keys.rename("Second", "x".repeat(41));
   await keys.expectMessage("That name can’t be used.");
   await expect(page.getByLabel("New name").nth(1)).toHaveValue("x".repeat(41));
-  await keys.register(" ");
-  await keys.expectMessage("That name can’t be used.");
 
   await keys.remove("Second");
   await keys.expectMessage(texts.keyRemoved);
   await keys.expectHeading(texts.tryKey);
-  await keys.register("Second again");
+  // A blank name stands for the default one.
+  await keys.register(" ");
   await keys.verify();
-  await keys.expectMessage("Second again works.");
+  await keys.expectMessage("Security key works.");
   expect(await second.credentials()).toHaveLength(2);
 });
 

@@ -16,26 +16,28 @@ for (const javaScriptEnabled of [true, false]) {
       const { overview, signIn, account } = visitor;
       await overview.open();
       await overview.followLink("Sign in");
-      await signIn.expectHeading("Sign in");
+      await signIn.expectHeading(texts.signIn);
       await signIn.requestCode("Ada@Example.org");
       await signIn.expectHeading(texts.enterEmailCode);
       await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
       await account.expectMessage("Your account has been created.", "Sign in with this email address from now on.");
       await account.expectAddress("Ada@Example.org");
-      await account.expectLevel(1, "email only");
-      await expect(account.part("Factors")).toContainText("You have not added a second factor. Anyone who can read your mailbox can sign in.");
-      await expect(account.offer).toContainText("Add a second factor");
+      await expect(account.offer).toContainText("Add a sign-in method");
+      await account.expectSignedInWith("email only");
+      await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in. Add a method to prevent that.");
       await expect(account.devices).toHaveCount(1);
+      await account.show("Activity");
       await expect(account.events).toContainText(["Account created"]);
       expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
 
       await account.signOut();
       await signIn.expectMessage("You are signed out.", "This browser no longer has access to your account.");
       await account.open();
-      await signIn.expectHeading("Sign in");
+      await signIn.expectHeading(texts.signIn);
       await visitor.signInByEmail(ADA);
       await account.expectAddress("Ada@Example.org");
       await expect(account.note).toHaveCount(0);
+      await account.show("Activity");
       await expect(account.events).toContainText(["Signed in with email only", "Signed out", "Account created"]);
     });
   });
@@ -67,11 +69,11 @@ test("changing the address sends no code until the cooldown ends", { tag: "@slow
   await signIn.open();
   await signIn.requestCode("nobody@example.org");
   await signIn.useAnotherAddress();
-  await signIn.expectHeading("Sign in");
+  await signIn.expectHeading(texts.signIn);
   await signIn.requestCode(ADA);
   await signIn.expectMessage(texts.sentAMomentAgo);
   await account.open();
-  await signIn.expectHeading("Sign in");
+  await signIn.expectHeading(texts.signIn);
   portal.clock.advance(COOLDOWN_SECONDS);
   await signIn.requestCode(ADA);
   // This would be the wrong code if the refused request had sent an email too.
@@ -109,9 +111,9 @@ async function unverifiedView({ signIn, page }: Visitor, address: string, mail: 
 
 test("account pages redirect to sign-in when signed out, and the reverse when signed in", { tag: "@slow" }, async ({ visitor }) => {
   const { signIn, account, overview } = visitor;
-  for (const path of ["/account", "/account/sessions", "/account/address", "/account/delete", "/step-up"]) {
+  for (const path of ["/account", "/account/security", "/account/activity", "/account/profile", "/account/add", "/account/sessions", "/account/address", "/account/delete", "/step-up"]) {
     await visitor.at(path).open();
-    await signIn.expectHeading("Sign in");
+    await signIn.expectHeading(texts.signIn);
   }
   await visitor.signInByEmail();
   await signIn.open();

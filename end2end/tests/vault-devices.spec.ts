@@ -8,7 +8,7 @@ const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
 test("security key opens the vault until it is removed, and its PRF output is never sent", async ({ visitor }) => {
-  const { vault, account, securityKeys: keys, removeFactor, page } = visitor;
+  const { vault, account, removeFactor, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   const sent: string[] = [];
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
@@ -20,8 +20,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
   await vault.expectStatus("You need an account with a security key.");
   await visitor.signInByEmail();
   await visitor.enrolTotp();
-  await keys.open();
-  await keys.register("Blue key");
+  await visitor.addKey();
   await vault.open();
   await vault.expectOpen();
   await vault.add({ key: KEY, issuer: "GitHub" });
@@ -36,7 +35,7 @@ test("security key opens the vault until it is removed, and its PRF output is ne
 
   await vault.choose("Close vault");
   await account.open();
-  await account.startRemoval("Blue key");
+  await account.startRemoval("Passkey");
   await removeFactor.confirm();
   await vault.open();
   await vault.clickButton("Use security key");
@@ -84,17 +83,16 @@ test("offline copy shows codes without a network and is deleted at sign-out", as
   await context.setOffline(false);
 
   await account.open();
-  await account.press("Abmelden");
+  await account.signOut();
   await expect.poll(() => storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
 });
 
 test("security key opens the offline copy, and clearing the checkbox deletes the copy", { tag: "@slow" }, async ({ visitor, monitor }) => {
-  const { vault, securityKeys: keys, page } = visitor;
+  const { vault, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
   await visitor.enrolTotp();
-  await keys.open();
-  await keys.register();
+  await visitor.addKey();
   await vault.open();
   const id = await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });

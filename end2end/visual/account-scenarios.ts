@@ -25,6 +25,10 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("account-made");
     await account.open();
     await checkpoint("account-empty");
+    await account.show("Security");
+    await checkpoint("security-empty");
+    await account.show("Profile and data");
+    await checkpoint("profile");
     await visitor.overview.open();
     await checkpoint("overview-signed-in");
     await visitor.totp.open();
@@ -51,29 +55,35 @@ export const accountScenarios: Record<string, Scenario> = {
   },
 
   async "second factor"(visitor, checkpoint) {
-    const { account, recoveryCodes, signIn, securityKeys: keys, page } = visitor;
+    const { account, addMethod, recoveryCodes, signIn, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
     const app = await visitor.enrolTotp();
     await checkpoint("account-app-added");
-    const token = await visitor.enrolHotp();
+    await account.startAdding();
+    await addMethod.chooseToken();
+    await checkpoint("add-token");
+    const token = await addMethod.key();
+    await addMethod.type(hotpCode(token, 0));
     await keys.open();
     await checkpoint("keys-signed-in");
     await keys.register("The blue key in the upper drawer");
     await checkpoint("account-key-added");
+    await account.open();
     await account.renewCodes();
     await checkpoint("recovery-codes");
     const [recovery = ""] = await recoveryCodes.codes();
     await recoveryCodes.confirmSaved();
-    await checkpoint("account-full");
-    await account.part("Recovery codes").locator("summary").click();
-    await account.factor("Hardware token").locator("summary").click();
-    await checkpoint("account-full-unfolded");
+    await checkpoint("security-full");
+    await account.showDetails("Hardware token");
+    await checkpoint("security-full-unfolded");
+    await account.followLink("Resynchronise");
+    await checkpoint("resync-token");
     await account.open();
     await account.rename("Authenticator app", "x".repeat(41));
-    await checkpoint("account-bad-name");
+    await checkpoint("rename-bad-name");
     await account.rename("Authenticator app", "The phone with the broken glass");
-    await checkpoint("account-renamed");
+    await checkpoint("security-renamed");
     await visitor.totp.open();
     await checkpoint("totp-paired-signed-in");
     await keys.open();
@@ -106,7 +116,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await signIn.second.type(recovery.slice(0, -4) + "2222");
     await checkpoint("sign-in-recovery-wrong");
     await signIn.second.type(recovery);
-    await checkpoint("account-recovered");
+    await checkpoint("lost-device-after-recovery-code");
   },
 
   async "passkey offer"(visitor, checkpoint) {
@@ -137,7 +147,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await account.startRemoval("Hardware token");
     await checkpoint("remove");
     await removeFactor.confirm();
-    await checkpoint("account-removed");
+    await checkpoint("security-removed");
     await account.startRemoval("Authenticator app");
     await checkpoint("remove-last");
     await endSessions.open();
@@ -189,7 +199,6 @@ export const accountScenarios: Record<string, Scenario> = {
     await saveToAccount.save();
     await checkpoint("keep-exists");
   },
-
 };
 
 function wrongCode(code: string): string {

@@ -9,11 +9,10 @@ export const KEY_FILE = "serial,seed,type,counter\nTK0002,3132333435363738393031
 
 /** Creates Ada's account with the role and an approved security key. Ends on the console's overview. */
 export async function signInAsAdministrator(visitor: Visitor, portal: Postern, checkpoint?: Checkpoint) {
-  const { admin, securityKeys, page } = visitor;
+  const { admin, page } = visitor;
   await visitor.signInByEmail();
   await SecurityKey.plugIn(page);
-  await securityKeys.open();
-  await securityKeys.register("Blue key");
+  await visitor.addKey();
   portal.accounts("set-name", ADA, "Ada Lovelace");
   portal.accounts("role", "grant", ADA, "administrator");
   await admin.open();

@@ -31,8 +31,6 @@ export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoi
   const { account, appPassword } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();
-  await account.open();
-  await checkpoint("account-no-app-password");
   await appPassword.open();
   await checkpoint("app-password-new");
   await appPassword.create("Calendar");
@@ -42,7 +40,8 @@ export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoi
   await appPassword.create("Calendar on a phone with a long name");
   await checkpoint("app-password-created");
   await account.open();
-  await checkpoint("account-app-password");
+  await account.show("Security");
+  await checkpoint("security-app-password");
   for (let count = 1; count <= 20; count++) {
     await appPassword.open();
     await appPassword.create(`Program ${count}`, "calendar.postern.localhost");
@@ -61,7 +60,7 @@ export class Proxy {
   constructor(private readonly context: BrowserContext, private readonly portal: Postern) {}
 
   async start() {
-    await this.context.route(/^https:\/\/(calendar|board|files|other)\.postern\.localhost\//, (route) => this.response(route));
+    await this.context.route(/^https:\/\/[\w-]+\.postern\.localhost\//, (route) => this.response(route));
   }
 
   private async response(route: Route) {
@@ -110,10 +109,8 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await expectPage("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
   await visitor.signIn.requestCode("ada@example.org");
   await visitor.signIn.type(await visitor.readCode());
-  await checkpoint("account-new-from-application");
 
   const heading = page.getByRole("heading", { level: 1 });
-  await visitor.account.navigate(() => page.locator('main a[href^="/gate"]').click());
   await expect(heading).toHaveText("Hello ada@example.org");
   expect(page.url()).toBe("https://calendar.postern.localhost/week");
   proxy.losesCookie = true;
@@ -129,7 +126,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await page.getByRole("link", { name: t(/calendar/) }).click();
   await expect(heading).toHaveText("Hello ada@example.org");
 
-  await expectPage("calendar.postern.localhost/admin", /needs a second factor/, "gate-needs-factor");
+  await expectPage("calendar.postern.localhost/admin", "Add a passkey", "gate-needs-factor");
   await expectPage("board.postern.localhost/", /do not have access/, "gate-not-allowed");
   proxy.passesCookies = false;
   await expectPage("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");

@@ -77,8 +77,9 @@ export const oidcScenarios: Record<string, Scenario> = {
     await checkpoint("oidc-confirm-program");
     await redeem(portal, terminal.client_id, LOOPBACK, await confirm());
     await account.open();
+    await account.show("Security");
     await expect(page.locator('form[action="/forms/account/sign-out-device"]')).toHaveCount(1);
-    await checkpoint("account-devices");
+    await checkpoint("security-devices");
 
     portal.clock.advance(62 * 60);
     await visitor.at("/sign-out").open();

@@ -20,8 +20,10 @@ export const review: Scenario = async (visitor, checkpoint) => {
   await checkpoint("not-me-done");
   await visitor.signInByEmail();
   await visitor.stepUp.type(app.next());
-  await expect(page.locator("#suspended li")).toHaveCount(1);
   await checkpoint("account-review");
+  await account.show("Security");
+  await expect(page.locator("#suspended li")).toHaveCount(1);
+  await checkpoint("security-review");
   await submit(visitor, "/forms/account/keep-factor");
   await expect(page.locator("#suspended")).toHaveCount(0);
   await expect(account.factors).toHaveCount(2);
@@ -43,6 +45,7 @@ export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
   await visitor.signIn.type(await visitor.readCode());
   await checkpoint("recover-enrol");
   await visitor.enrolTotp();
+  await visitor.account.show("Security");
   await expect(visitor.account.factors).toHaveCount(1);
   await link.open();
   await expect(visitor.page.locator('form[action="/forms/recover"]')).toHaveCount(0);
@@ -50,28 +53,28 @@ export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
 };
 
 export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
-  const { account, securityKeys, page } = visitor;
+  const { account, page } = visitor;
   await visitor.signInByEmail();
   const app = await visitor.enrolTotp();
   const lost = await SecurityKey.plugIn(page);
-  await securityKeys.open();
-  await securityKeys.register("Lost key");
+  await visitor.addKey();
   await lost.unplug();
   await account.signOut();
   await visitor.signInByEmail();
   await visitor.at("/sign-in?with=totp").open();
   await visitor.stepUp.type(app.next());
   await SecurityKey.plugIn(page);
-  await securityKeys.open();
-  await securityKeys.register("New key");
+  await visitor.addKey();
+  await account.show("Security");
   const fingerprint = await page.locator("#factors code").innerText();
-  await checkpoint("account-unapproved-key");
+  await checkpoint("security-unapproved-key");
   await page.locator("input[name=fingerprint]").fill(fingerprint);
   await submit(visitor, "/forms/account/approve-key");
   await expect(page).toHaveURL("/step-up");
   await checkpoint("step-up-approved-key");
   portal.accounts("approve-key", ADA, fingerprint);
   await account.open();
+  await account.show("Security");
   await expect(page.locator("input[name=fingerprint]")).toHaveCount(0);
 };
 

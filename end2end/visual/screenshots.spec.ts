@@ -2,7 +2,9 @@
 import { allScenarios } from "./all-scenarios.ts";
 import { RULES, appPasswordScenario, applicationScenario } from "./gate-scenarios.ts";
 import { join } from "node:path";
-import { type Page, test } from "../fixtures/test.ts";
+import type { Page } from "../fixtures/test.ts";
+import { COMPANY, test } from "./company.ts";
+import { companyScenarios } from "./company-scenarios.ts";
 import { WIDTHS } from "./inspect.ts";
 import { storeOutageScenario } from "./scenarios.ts";
 
@@ -24,6 +26,14 @@ test.describe(() => {
   test("forward auth pages are captured", async ({ browser, portal }) => {
     await applicationScenario(browser, portal, ({ page }) => (state) => screenshot(page, state));
   });
+});
+
+test.describe(() => {
+  test.use(COMPANY);
+
+  for (const [name, scenario] of Object.entries(companyScenarios)) {
+    test(`${name} pages of a company are captured`, ({ company }) => scenario(company, screenshot));
+  }
 });
 
 test("store outage page is captured", async ({ visitor, redis }) => {
