@@ -35,6 +35,9 @@ export function remaining(left, elapsed, period) {
 
 function start() {
   const startMs = performance.now();
+  // A reload would cancel the submission.
+  let submitted = false;
+  document.addEventListener("submit", () => (submitted = true));
   const ticking = new Set(document.querySelectorAll("[data-left]"));
   const bars = [...document.querySelectorAll("progress[data-drain]")].map((bar) => ({ bar, full: Number(bar.getAttribute("value")) }));
 
@@ -58,7 +61,7 @@ function start() {
     }
     ticking.delete(element);
     element.textContent = element.getAttribute("data-over");
-    if (element.hasAttribute("data-reload")) location.reload();
+    if (element.hasAttribute("data-reload") && !submitted) location.reload();
   }
 
   tick();

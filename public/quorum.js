@@ -27,6 +27,8 @@ function watch(live) {
   // After a rejected share, the current URL is the form's POST-only action.
   const page = events.replace(/\/events$/u, "");
   const stream = new EventSource(events);
+  // A reload would cancel the submission and lose its message.
+  document.addEventListener("submit", () => stream.close());
   const fullPage = live.hasAttribute("data-whole");
   let shown = live.getAttribute("data-shown");
   const typing = () => [...document.querySelectorAll("textarea")].some((field) => field.value.trim() !== "");
