@@ -16,6 +16,7 @@ use crate::backend::Backend;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
 use postern_core::port::{Count, Expect, Revision, Window};
+use postern_core::rules::limits::CLOCK_SKEW;
 use postern_core::seal::Sealer;
 
 /// How long a response is cached for idempotent retries.
@@ -179,7 +180,8 @@ impl Submissions {
                 },
                 Some((Marker::Done, _)) => return self.load_outcome(submission, now).await.map(SubmissionState::Done),
                 // Ignore a lease that expires too far in the future: it was written by a clock that was ahead.
-                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE_TTL => {
+                // A concurrent request may have read its clock after `now`, or on another instance.
+                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE_TTL + CLOCK_SKEW => {
                     return Ok(SubmissionState::Running);
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),

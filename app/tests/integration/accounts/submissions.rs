@@ -7,6 +7,7 @@ use postern_app::session::{
     Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submitter, TOKEN_TTL,
 };
 use postern_core::model::{Network, Timestamp};
+use postern_core::rules::limits::CLOCK_SKEW;
 
 use crate::accounts::setup::{MILLISECOND, MINUTE};
 use crate::harness::{ResultExt, TestApp, Visitor, concurrently};
@@ -132,6 +133,21 @@ async fn expired_lease_can_be_reacquired_and_its_late_result_is_ignored() {
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Running));
     finish(&visitor, &body, next).await;
     assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(Some(_))));
+}
+
+#[tokio::test]
+async fn lease_from_a_clock_within_the_tolerated_skew_is_respected() {
+    let app = TestApp::open().await;
+    let visitor = app.visitor().await;
+    let now = app.now();
+    for skew in [MILLISECOND, CLOCK_SKEW] {
+        let body = form(&app);
+        app.clock.set(now + skew);
+        acquire_lease(&visitor, &body).await;
+        app.clock.set(now);
+        let duplicate = begin_submission(&visitor, &body).await;
+        assert!(matches!(duplicate, SubmissionState::Running), "{skew:?}: {duplicate:?}");
+    }
 }
 
 #[tokio::test]
