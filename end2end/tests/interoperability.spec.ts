@@ -25,7 +25,7 @@ test.describe("mail server", () => {
 
     await emailCode.type(`${code.slice(0, 3)} ${code.slice(3)} `);
     await emailCode.expectMessage(texts.accepted);
-    expect(portal.log).not.toContain(code);
+    expect(portal.hasLoggedCode(code), portal.log).toBe(false);
     expect(portal.log).not.toMatch(/ada\.byron/i);
   });
 });

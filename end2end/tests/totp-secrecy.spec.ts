@@ -43,7 +43,8 @@ test("TOTP key appears only on the enrolment page, and in no other response, URL
   // The page with the key was loaded again after the refusal, and at no other time.
   expect(responses.filter(showsKey).map((response) => new URL(response.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
 
-  for (const form of [...encodingsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
+  for (const form of [...encodingsOf(app.key), "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
+  expect(portal.hasLoggedCode(code), portal.log).toBe(false);
   expect((await page.context().cookies()).map(({ name }) => name)).toEqual(["postern-demo"]);
 });
 

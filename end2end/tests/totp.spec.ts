@@ -1,5 +1,5 @@
 // TOTP enrolment, verification and management.
-import { TotpApp, DEFAULT_SETTINGS } from "../fixtures/authenticator.ts";
+import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
@@ -16,12 +16,14 @@ async function enrol({ totp }: Visitor): Promise<TotpApp> {
 
 test("during enrolment, a wrong code, clock drift and ignored settings get different errors", { tag: "@slow" }, async ({ visitor: { totp } }) => {
   await totp.open();
-  await totp.choose({ algorithm: "SHA256", digits: 6, period: 30 });
-  const app = new TotpApp(await totp.key(), { algorithm: "SHA256", digits: 6, period: 30 });
+  // With 6 digits, a code could match another time step by chance and get its hint.
+  const settings = { algorithm: "SHA256", digits: 8, period: 30 } as const;
+  await totp.choose(settings);
+  const app = new TotpApp(await totp.key(), settings);
   await totp.type("");
   await totp.expectMessage(texts.noCode);
   await totp.type("12345");
-  await totp.expectMessage("That is not a code from the app.", "6 digits and nothing else");
+  await totp.expectMessage("That is not a code from the app.", "8 digits and nothing else");
   await totp.type(app.wrong());
   await totp.expectMessage(texts.wrongCode);
   await expect(totp.page.getByText("4 attempts left before you have to wait.")).toBeVisible();
@@ -30,7 +32,7 @@ test("during enrolment, a wrong code, clock drift and ignored settings get diffe
   await totp.expectMessage(/Your phone’s clock is about (2 minutes|90 seconds) ahead\./);
   await totp.type(app.ahead(-600));
   await totp.expectMessage(/Your phone’s clock is about 1[01] minutes behind\./);
-  await totp.type(new TotpApp(app.key, DEFAULT_SETTINGS).now());
+  await totp.type(new TotpApp(app.key, { ...settings, algorithm: "SHA1" }).now());
   await totp.expectMessage("Your app does not support these settings: SHA256.", "Start over with SHA1");
   await totp.type(app.now());
   await totp.expectEnrolled();

@@ -14,6 +14,7 @@ use crate::http::accounts::ADA;
 use crate::http::accounts_pages::assert_page;
 use crate::http::clients_page::{activate_new_key, assert_no_secret, call, contains_text, forms, verified_visitor};
 use crate::http::helpers::visitor;
+use crate::http::logs::contains_secret;
 
 const FORM: &str = "application/x-www-form-urlencoded";
 
@@ -260,7 +261,7 @@ async fn trace_log_contains_no_api_key_or_secret() {
     assert!(log.iter().filter(|line| line.contains("postern::auth")).count() >= 4, "{log:?}");
     for line in &log {
         for secret in [&key, &secret, &encoded, &code, &ADA.to_owned()] {
-            assert!(!line.contains(secret.as_str()), "{secret} appears in the log: {line}");
+            assert!(!contains_secret(line, secret), "{secret} appears in the log: {line}");
         }
     }
 }

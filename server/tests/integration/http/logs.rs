@@ -143,13 +143,13 @@ fn assert_requests_are_logged(log: &[String], request_id: &str) {
     assert!(log.iter().filter(|line| line.contains("postern")).all(|line| line.len() < 1_000));
 }
 
-/// Whether the line contains the secret. Ignores digits within a timestamp or a longer number.
-fn contains_secret(line: &str, secret: &str) -> bool {
+/// Whether the line contains the secret. Ignores digits within a timestamp, a longer number or a hexadecimal id.
+pub fn contains_secret(line: &str, secret: &str) -> bool {
     let is_code = secret.bytes().all(|b| b.is_ascii_digit());
     line.match_indices(secret).any(|(index, _)| {
         let adjacent_bytes = [line[..index].bytes().next_back(), line[index + secret.len()..].bytes().next()];
         !is_code
-            || adjacent_bytes.into_iter().flatten().all(|b| !b.is_ascii_digit() && b != b'.' && b != b':')
+            || adjacent_bytes.into_iter().flatten().all(|b| !b.is_ascii_hexdigit() && b != b'.' && b != b':')
             || line[..index].ends_with("code=")
     })
 }
@@ -165,6 +165,7 @@ fn secret_search_ignores_timestamps_and_longer_numbers() {
         !contains_secret("10:00:00.482913z", "482913")
             && !contains_secret("1482913", "482913")
             && !contains_secret("4829134", "482913")
+            && !contains_secret("07c482913e5b61fa", "482913")
     );
     assert!(contains_secret("id=abcdefgh1", "abcdefgh"));
 }

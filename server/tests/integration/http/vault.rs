@@ -3,11 +3,12 @@
 use postern_app::ui::path::UPLOADS;
 use std::net::SocketAddr;
 
+use postern_core::port::{Key, LoadedRecord};
 use reqwest::{Method, RequestBuilder};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
-use testkit::on_each_store;
+use testkit::{on_each_store, wait};
 
 pub const TOTPS: &str = "/api/v1/vault/totps";
 pub const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
@@ -68,6 +69,15 @@ impl VaultClient {
 
 fn entry(text: &str) -> Value {
     json!({ "enc_secret": text })
+}
+
+/// Waits until the record of the last recount differs from `previous`, and returns it.
+pub async fn wait_for_recount(app: &TestApp, previous: Option<LoadedRecord>) -> Option<LoadedRecord> {
+    let backend = &app.services().backend;
+    let key = Key::new("vaults", "counted-at");
+    let last_recount = async || backend.store.load(&key, backend.now()).await.expect("the store responds");
+    wait::until("the quota is recounted", async || last_recount().await != previous).await;
+    last_recount().await
 }
 
 on_each_store! {
@@ -191,6 +201,7 @@ on_each_store! {
 
     async fn exceeding_total_quota_returns_507(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_VAULT_MAX_BYTES", "1024")]).await;
+        wait_for_recount(&app, None).await;
         let mut ada = VaultClient::new(&app, HASH);
         ada.add(json!([entry("A"), entry("B"), entry("C")])).await.problem(507, "vaults-full");
         ada.list().await.problem(404, "no-vault");

@@ -1,12 +1,10 @@
 //! Concurrent vault requests to two processes on one Redis.
 
-use postern_core::port::{Key, LoadedRecord};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
-use testkit::wait;
 use tokio::task::JoinSet;
 
-use crate::http::vault::{HASH, VaultClient};
+use crate::http::vault::{HASH, VaultClient, wait_for_recount};
 
 /// Starts two processes and returns a client for each, once both have recounted the quota as they do at start.
 async fn two_processes() -> (TestApp, [VaultClient; 2]) {
@@ -17,15 +15,6 @@ async fn two_processes() -> (TestApp, [VaultClient; 2]) {
     let ada = VaultClient::new(&app, HASH);
     let clients = [ada.clone(), ada.at(second)];
     (app, clients)
-}
-
-/// Waits until the record of the last recount differs from `previous`, and returns it.
-async fn wait_for_recount(app: &TestApp, previous: Option<LoadedRecord>) -> Option<LoadedRecord> {
-    let backend = &app.services().backend;
-    let key = Key::new("vaults", "counted-at");
-    let last_recount = async || backend.store.load(&key, backend.now()).await.expect("Redis answers");
-    wait::until("the quota is recounted", async || last_recount().await != previous).await;
-    last_recount().await
 }
 
 #[tokio::test(flavor = "multi_thread")]
