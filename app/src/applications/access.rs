@@ -26,6 +26,7 @@ pub struct Principal {
     /// When the account last verified an email code. `None` if its address has not been proved.
     mailbox_verified_at: Option<Timestamp>,
     has_second_factor: bool,
+    has_unapproved_key: bool,
     /// The level that the account needs for anything, because it has a second factor or the portal requires one.
     pub(crate) minimum_level: u8,
     /// The level of its strongest usable factor.
@@ -49,6 +50,7 @@ impl Principal {
             is_disabled: user.is_disabled(),
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
+            has_unapproved_key: user.factors.iter().any(|factor| factor.provenance.needs_approval),
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: usable.map(assurance::strength).max().unwrap_or_default().level(),
         }))
@@ -68,6 +70,7 @@ impl Principal {
             is_disabled: row.standing == Standing::Disabled,
             mailbox_verified_at: Some(now),
             has_second_factor,
+            has_unapproved_key: false,
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: strongest.level(),
         })
@@ -228,8 +231,11 @@ impl Catalog {
     }
 
     /// Returns the applications that an account can open now, but not once their stricter level has started, each with
-    /// that level. The earliest comes first.
+    /// that level. The earliest comes first. Somebody whose key awaits approval has done what they can, and gets none.
     pub fn upcoming_levels(&self, principal: &Principal, now: Timestamp) -> Vec<(&Application, UpcomingLevel)> {
+        if principal.has_unapproved_key {
+            return Vec::new();
+        }
         let upcoming = |application| {
             let upcoming = unreachable_upcoming_level(application, principal)?;
             let (_, access) = self.explain_start(application, principal, now)?;

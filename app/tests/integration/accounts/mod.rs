@@ -30,7 +30,7 @@ mod people;
 mod purposes;
 mod rebuild;
 mod recovery;
-mod reports;
+pub mod reports;
 pub mod roles;
 mod sessions;
 mod several_apps;

@@ -3,12 +3,14 @@
 use postern_app::admin::AdminRefusal;
 use postern_app::applications::InvalidField;
 use postern_core::model::Timestamp;
+use postern_core::testing::Authenticator;
 use serde_json::json;
 
 use super::setup::{
     ADMITTED, CAROL, NEEDS_LEVEL_2, Outcome, WIKI, add, change_wiki, check, member, open, outcome, pass, portal,
 };
-use crate::accounts::setup::{BOB, MILLISECOND, MINUTE};
+use crate::accounts::reports::report_latest;
+use crate::accounts::setup::{BOB, MILLISECOND, MINUTE, with_totp};
 use crate::harness::{ResultExt, TestApp};
 
 /// Stores the wiki with level 1, and with level 2 from 10 minutes on. Returns that time.
@@ -48,6 +50,24 @@ async fn only_those_who_could_not_meet_the_new_level_are_asked_for_a_factor() {
         assert!(wiki.access.is_allowed(), "{wiki:?}");
         assert_eq!(wiki.needs_factor_by, expected, "{address}");
     }
+}
+
+#[tokio::test]
+async fn somebody_whose_key_awaits_approval_is_not_asked_for_another() {
+    let app = portal().await;
+    let (ada, phone) = with_totp(&app).await;
+    ada.register(&mut Authenticator::new(1)).await;
+    report_latest(&app).await;
+    add(&app, json!({})).await.done();
+    change_wiki(&app, json!({ "level": 3, "level_from": (app.now() + MINUTE * 10).rfc3339() })).await.done();
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    let upcoming_levels = async || {
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        app.portal.accounts.upcoming_levels(&state).await.done().len()
+    };
+    assert_eq!(upcoming_levels().await, 1);
+    ada.register(&mut Authenticator::new(2)).await;
+    assert_eq!(upcoming_levels().await, 0);
 }
 
 #[tokio::test]
