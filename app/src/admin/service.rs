@@ -194,8 +194,8 @@ impl AdminService {
         Ok(IssuedRecoveryLink { url: Secret::new(url), expires_at })
     }
 
-    /// Changes an account's email address. Revokes all access, and all "This wasn't me" and recovery links. An invitation
-    /// that is still valid is sent to the new address.
+    /// Changes an account's email address. Revokes all access, and all "This wasn't me", recovery and invitation links.
+    /// An invitation that is still valid is sent to the new address.
     ///
     /// # Errors
     ///
@@ -216,6 +216,9 @@ impl AdminService {
             let account = account_mut(user)?;
             account.recovery_link = None;
             account.changes.invalidate_links(tx.now);
+            if let Some(invitation) = &mut account.invitation {
+                invitation.link_nonce = None;
+            }
             if let Some(invitation) = account.invitation
                 && is_valid_invitation(&mut tx, invitation).await?
             {

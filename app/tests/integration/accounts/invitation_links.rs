@@ -103,6 +103,16 @@ async fn link_is_void_after_its_invitation_ends_and_a_new_invitation_does_not_re
 }
 
 #[tokio::test]
+async fn address_change_voids_the_link_of_an_expired_invitation_even_for_a_clock_that_is_behind() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    app.advance(HOUR * 24 * 7);
+    app.portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.clock.set(app.now() - MILLISECOND);
+    assert_void(&app, &token, &Refusal::LinkExpired, "sent to the former address").await;
+}
+
+#[tokio::test]
 async fn malformed_link_and_links_of_other_kinds_are_refused() {
     let app = TestApp::open().await;
     let token = invite(&app, &app.portal.admin).await;
