@@ -23,7 +23,7 @@ for (const javaScriptEnabled of [true, false]) {
       const codes = await recoveryCodes.codes();
       expect(new Set(codes).size).toBe(10);
       for (const code of codes) expect(code).toMatch(CODE_PATTERN);
-      await expect(page.getByText(`Account: ${ADA}`)).toBeVisible();
+      await expect(page.getByText(`Account: ${ADA}`), "only the printout and the file name the account").toBeHidden();
       await recoveryCodes.confirmSaved();
       await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left");
       await account.show("Applications");
