@@ -61,7 +61,7 @@ for (const scripts of [true, false]) {
 
     const again = await start({ scripts });
     await signIn(again, portal.origin);
-    await again.waitForText("Confirm your second factor");
+    await again.waitForText("Confirm with a second method");
     await again.open(`${portal.origin}/sign-in?with=recovery`);
     await again.enter("Recovery code", codes[0] ?? "");
     await again.waitForText("You signed in with a recovery code.");

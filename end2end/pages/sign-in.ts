@@ -61,6 +61,6 @@ export class SignIn extends BasePage {
   }
 
   async expectSecondFactor() {
-    await expect(this.heading).toHaveText(t("Confirm your second factor"));
+    await expect(this.heading).toHaveText(t("Confirm with a second method"));
   }
 }

@@ -63,14 +63,14 @@ test("'This wasn't me' link ends all sessions and suspends the factor", async ({
   const { account } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();
-  const email = await mail?.read(ADA, /: A factor was added to your account$/);
+  const email = await mail?.read(ADA, /: A sign-in method was added to your account$/);
   const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
 
   const third = await newVisitor();
   const notMe = third.at(link.pathname + link.search);
   await notMe.open();
   await notMe.expectHeading("Was this you?");
-  await expect(notMe.page.locator(".facts")).toContainText("Added a factor");
+  await expect(notMe.page.locator(".facts")).toContainText("Added a sign-in method");
   // Opening the page changes nothing.
   await account.reload();
   await account.expectAddress(ADA);

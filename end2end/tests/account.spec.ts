@@ -54,7 +54,7 @@ for (const javaScriptEnabled of [true, false]) {
       await account.startRemoval("Hardware token");
       await removeFactor.confirm();
       await account.expectMessage("Hardware token has been removed.");
-      expect((await mail?.read(ADA, /: A factor was removed from your account$/))?.text).toContain("Hardware token");
+      expect((await mail?.read(ADA, /: A sign-in method was removed from your account$/))?.text).toContain("Hardware token");
 
       await account.startRemoval("Authenticator app");
       await removeFactor.expectMessage("This is your last second factor.", "anyone who can read your mailbox can sign in");

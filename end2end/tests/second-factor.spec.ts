@@ -21,7 +21,7 @@ for (const javaScriptEnabled of [true, false]) {
       await recoveryCodes.confirmSaved();
       await visitor.account.expectMessage("Authenticator app has been added.", "You can use it from now on.");
       await visitor.account.expectSignedInWith("a code");
-      expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain("Authenticator app");
+      expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("Authenticator app");
 
       const other = await newVisitor({ javaScriptEnabled });
       const { signIn, account } = other;
@@ -86,7 +86,7 @@ for (const javaScriptEnabled of [true, false]) {
       await visitor.signInByEmail();
       await visitor.enrolTotp();
       const [first = "", second = ""] = visitor.firstCodes;
-      expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain("recovery codes");
+      expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("recovery codes");
 
       const other = await newVisitor({ javaScriptEnabled });
       const { signIn } = other;
@@ -154,11 +154,11 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
     const key = await SecurityKey.plugIn(page, KINDS[keyType]);
     await visitor.signInByEmail();
     await visitor.enrolTotp();
-    await mail?.read(ADA, /: A factor was added to your account$/);
+    await mail?.read(ADA, /: A sign-in method was added to your account$/);
     await visitor.addKey();
     const name = keyType === "this device" ? "Passkey" : "Security key";
     await account.expectMessage(`${name} has been added.`);
-    expect((await mail?.read(ADA, /: A factor was added to your account$/))?.text).toContain(`“${name}”`);
+    expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain(`“${name}”`);
     // Otherwise a passkey signs in as soon as the browser offers it.
     await key.setUserPresent(false);
     await account.signOut();

@@ -136,8 +136,6 @@ export const visitScenarios: Record<string, Scenario> = {
     await keys.attemptRegistration();
     await checkpoint("keys-cancelled");
     await stranger.unplug();
-    await keys.register(" ");
-    await checkpoint("keys-bad-name");
     const first = await SecurityKey.plugIn(page);
     await keys.register("Security key 1");
     await checkpoint("keys-registered");

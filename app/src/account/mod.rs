@@ -11,7 +11,6 @@ mod suggestion;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::Gate;
-use crate::oidc::Provider;
 use crate::session::Notes;
 use crate::ui::Routes;
 
@@ -27,8 +26,8 @@ pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;
 
-/// Returns the account pages and `/api/v1/session`. The overview lists the applications of `gate` and `provider`.
-pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, provider: Provider) -> Routes {
+/// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
+pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate) -> Routes {
     let users = &accounts.users;
     pages::security::routes()
         .merge(pages::activity::routes())
@@ -36,7 +35,6 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, p
         .merge(pages::lost_device::routes())
         .merge(pages::rename_factor::routes())
         .provide(gate)
-        .provide(provider)
         .provide(SecurityKeys::new(users.clone()))
         .merge(pages::save_session::routes())
         .merge(pages::remove_factor::routes())

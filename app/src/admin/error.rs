@@ -32,7 +32,7 @@ pub enum AdminRefusal {
     },
     /// An admin token tried to grant a role, confirm a key for one, or enable an account that has one.
     NotWithToken,
-    /// Operators change their own factors and address on their account page, which asks for the right proof.
+    /// Operators change their own factors and address on their own account pages, which ask for the right proof.
     OwnAccount,
     NoAccount,
     /// Several accounts have or had the address.

@@ -299,12 +299,11 @@ fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&Sess
 fn factor(user: &User, record: &FactorRecord, shows_fingerprint: bool) -> Result<FactorView, InternalError> {
     let is_recovery_codes = record.kind == recovery_codes::KIND;
     let left = is_recovery_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
-    let key = (record.kind == security_key::KIND).then(|| security_key::State::read(&record.state)).transpose()?;
     Ok(FactorView {
         id: record.id.to_string(),
         kind: record.kind.to_string(),
         name: record.name.clone(),
-        provider: key.and_then(|key| key.provider()).map(str::to_owned),
+        provider: security_key::State::of(record).and_then(|key| key.provider()).map(str::to_owned),
         added_at: record.added_at.rfc3339(),
         last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         left: left.map(|codes| codes.remaining()),
@@ -330,5 +329,21 @@ fn event(event: &Event) -> EventView {
         what: event.kind.to_string(),
         factor: event.factor.to_string(),
         network: event.source.to_string(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_core::model::FactorState;
+
+    use super::*;
+
+    #[test]
+    fn corrupt_key_is_listed_without_provider() {
+        let id = [1; 16].into();
+        let state = FactorState::new(Vec::new());
+        let key = FactorRecord::confirmed(id, security_key::KIND, "Key".to_owned(), state, crate::ui::samples::at());
+        let view = factor(&User::default(), &key, true).expect("a view");
+        assert_eq!((view.name.as_str(), view.provider), ("Key", None));
     }
 }

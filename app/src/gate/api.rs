@@ -235,7 +235,7 @@ impl ForwardAuth {
             (form_page(target, headers), Some(target.clone().shortened(MAX_FORM_ACTION_BYTES).to_string()))
         };
         let url = url.shortened(MAX_RETURN_PATH_BYTES).to_string();
-        let name = gate.application_name(target);
+        let name = gate.application_name(target.host());
         let request = ApplicationRequest { url, form_action, nonce, name: name.clone() };
         if method.is_get() && refusal.is_resolvable() {
             let ticket = gate.tokens.issue_ticket(request, refusal.pass_state())?;

@@ -1,6 +1,6 @@
 //! App password creation and authentication.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::error::{AppPasswordRefusal, GateRefusal};
@@ -53,6 +53,13 @@ impl Gate {
         let catalog = self.registry.last_known();
         let mut behind_proxy = catalog.applications().filter(|application| application.proxy().is_some());
         behind_proxy.any(|application| application.requirements().iter().any(|it| !it.members.is_empty()))
+    }
+
+    /// Returns the sorted names of the applications that an app password is for. A host stands in for a missing name.
+    pub(crate) fn application_names(&self, password: &AppPassword) -> Vec<String> {
+        let name = |host: &String| self.application_name(host).unwrap_or_else(|| host.clone());
+        let names: BTreeSet<String> = password.levels.keys().map(name).collect();
+        names.into_iter().collect()
     }
 
     /// Returns the hosts that a new app password may be scoped to. A host qualifies if the session satisfies one of its

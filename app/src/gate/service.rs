@@ -212,10 +212,10 @@ impl Gate {
         Ok(Some(self.tokens.issue_pass(domain, state)?))
     }
 
-    /// Returns the name of the stored application at a URL. Those of the rules file have only hosts.
-    pub(super) fn application_name(&self, url: &Target) -> Option<String> {
+    /// Returns the name of the stored application at a host. Those of the rules file have only hosts.
+    pub(super) fn application_name(&self, host: &str) -> Option<String> {
         let catalog = self.registry.last_known();
-        let application = catalog.application_at(url.host()).filter(|it| it.source == Source::Store)?;
+        let application = catalog.application_at(host).filter(|it| it.source == Source::Store)?;
         Some(application.name.clone())
     }
 

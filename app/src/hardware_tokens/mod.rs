@@ -8,6 +8,7 @@ mod seed;
 mod service;
 pub(crate) mod tables;
 
+pub(crate) use page::confirmation_url;
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use seed::{SeedEncoding, SeedFields, SeedFile, TokenSeed, TokenState};

@@ -18,6 +18,12 @@ pub fn routes() -> Routes {
         .with_summary(summarize)
 }
 
+/// Returns the URL of the page that confirms the token with this serial number.
+pub fn confirmation_url(serial: &str) -> String {
+    let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", serial).finish();
+    format!("{PAGE}?{query}")
+}
+
 async fn load_page() -> UiResult {
     let request = request()?;
     let state = request.state().await?;

@@ -1,6 +1,6 @@
 //! `/sign-in/help`: what to do if signing in does not work.
 
-use crate::i18n::{Message, support_contact};
+use crate::i18n::Message;
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
@@ -8,8 +8,7 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page() -> UiResult {
-    let contact = support_contact(site().support.as_deref());
-    Ok(Reply::page(t!("sign-in-help"), &[], view! { <HelpPage contact /> }))
+    Ok(Reply::page(t!("sign-in-help"), &[], view! { <HelpPage contact=contact() /> }))
 }
 
 #[component]

@@ -370,6 +370,6 @@ impl Wording for SignInWording {
     }
 
     fn unknown_key(&self) -> Message {
-        message!("sign-in-unknown-passkey")
+        message!("sign-in-unknown-passkey", contact = contact())
     }
 }

@@ -37,8 +37,6 @@ pub enum SignInOutcome {
 #[derive(Debug)]
 pub struct PendingSignInState {
     pub address: EmailAddress,
-    /// When the email code was verified.
-    pub verified_at: Timestamp,
     pub expires_at: Timestamp,
     pub choices: Vec<Choice>,
     /// Whether the account has no usable second factor, so that sign-in requires a recovery link.
@@ -239,11 +237,10 @@ impl SignIn {
         self.users.open_session(user, context, &new_session, effects)?;
         if is_first {
             // The invitation has announced the account, and every browser is new to it.
-            effects.notifications.clear();
+            effects.drop_new_browser_notification();
             effects.log(user, context, &EMAIL, EventKind::AccountMade)?;
         } else if is_recovery {
-            // Replaces the notification about a new browser.
-            effects.notifications.clear();
+            effects.drop_new_browser_notification();
             effects.record(user, context, &EMAIL, &AccountChange::RecoveryLinkRedeemed)?;
         } else {
             effects.log(user, context, &EMAIL, EventKind::SignedIn)?;
@@ -264,8 +261,7 @@ impl SignIn {
             user.factors.push(address_factor(&address, self.backend.entropy.id(), now));
             let entry = session_entry(&signed_in_context, device.handle, user.find_by_kind(&EMAIL), now)?;
             self.users.open_session(user, &signed_in_context, &NewAccountSession::new(entry, 0, device), effects)?;
-            // Replaces the notification about a new browser.
-            effects.notifications.clear();
+            effects.drop_new_browser_notification();
             effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await? {
@@ -286,8 +282,8 @@ impl SignIn {
         let Some((pending, user)) = self.pending_account(context, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_strength(&user, FactorStrength::Code).is_empty();
         let choices = self.choices(context, pending.user, &user, now).await?;
-        let PendingSignIn { address, proved_at, expires_at, .. } = pending;
-        Ok(Some(PendingSignInState { address, verified_at: proved_at, expires_at, choices, needs_recovery }))
+        let PendingSignIn { address, expires_at, .. } = pending;
+        Ok(Some(PendingSignInState { address, expires_at, choices, needs_recovery }))
     }
 
     /// Verifies the second factor of a pending sign-in. One atomic write consumes the response, creates the session
@@ -309,7 +305,7 @@ impl SignIn {
         let restores = restored_address(pending, &user, now);
         let email = restores.as_ref().map(|former| &former.record).or(user.find_by_kind(&EMAIL));
         let entry = session_entry(&signed_in_context, device.handle, email, pending.proved_at)?;
-        // After a recovery code, the account page has more urgent things to say.
+        // After a recovery code, replacing the lost device is more urgent.
         let offers_passkey = answer.kind != recovery_codes::KIND && restores.is_none() && should_offer_passkey(&user);
         let new_session = NewAccountSession {
             trusts_browser,

@@ -12,6 +12,24 @@ pub enum Destination {
     Application(ApplicationRequest),
     /// An application that uses OpenID Connect, reached through [`Page::Authorization`].
     Authorization(PendingAuthorization),
+    /// A page that leads on to another destination.
+    Via(Page, Box<Self>),
+}
+
+impl Destination {
+    /// Returns the portal page to continue on.
+    pub const fn page(&self) -> Page {
+        match self {
+            Self::Page(page) | Self::Via(page, _) => *page,
+            Self::Application(_) => Page::Gate,
+            Self::Authorization(_) => Page::Authorization,
+        }
+    }
+
+    /// Returns where the browser arrives in the end.
+    pub fn last(&self) -> &Self {
+        if let Self::Via(_, next) = self { next.last() } else { self }
+    }
 }
 
 /// An authorization request that waits for a sign-in, step-up or enrolment.

@@ -10,7 +10,7 @@ use leptos::tachys::html::InertElement;
 use super::components::{IconName, Link, ShowsCard, ShowsRefusal, initials};
 use super::context::{RequestContext, provide_request};
 use super::path::{self, Page};
-use super::return_address::{FRAGMENT_SCRIPT, return_application, with_return_address};
+use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress, with_return_address};
 use super::site::{Assets, Script, Site, site};
 use crate::i18n;
 use postern_core::model::Language;
@@ -123,10 +123,6 @@ impl Document<'_> {
         links
     }
 
-    fn initials(name: &str) -> String {
-        initials(name)
-    }
-
     /// Returns the URL of the link "Sign in". It keeps the return address, because it is on the way.
     fn sign_in_url() -> String {
         with_return_address(Page::SignIn.path())
@@ -178,7 +174,8 @@ pub(super) fn current_document(title: &str, scripts: &[&str], view: AnyView) -> 
 }
 
 fn document(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> AnyView {
-    let fragment_script = return_application().filter(|it| it.page == Page::Gate).map(|_| FRAGMENT_SCRIPT);
+    let leads_to_gate = ReturnAddress::current().is_some_and(|it| it.destination.last().page() == Page::Gate);
+    let fragment_script = leads_to_gate.then_some(FRAGMENT_SCRIPT);
     let person = with_context(RequestContext::person).flatten();
     let has_role = with_context(RequestContext::has_role).unwrap_or_default();
     let document = Document {

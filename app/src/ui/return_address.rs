@@ -50,11 +50,7 @@ impl ReturnAddress {
 
     /// Returns the portal page to continue on.
     pub const fn page(&self) -> Page {
-        match self.destination {
-            Destination::Page(page) => page,
-            Destination::Application(_) => Page::Gate,
-            Destination::Authorization(_) => Page::Authorization,
-        }
+        self.destination.page()
     }
 
     /// Appends the address to a URL, unless the URL is external, is the destination or has an address already.
@@ -76,10 +72,11 @@ pub fn with_return_address(url: &str) -> String {
     ReturnAddress::current().map_or_else(|| url.to_owned(), |address| address.append_to(url))
 }
 
-/// Returns the URL of `page`, with a return address that leads to `then`.
-pub fn returning_to(page: Page, then: Page) -> String {
+/// Returns `url`, which may be a [`Page`], with a return address that leads to `then`.
+pub fn returning_to(url: impl std::fmt::Display, then: Page) -> String {
+    let url = url.to_string();
     let address = use_context::<Site>().and_then(|site| ReturnAddress::new(&site, Destination::Page(then)).ok());
-    address.map_or_else(|| page.to_string(), |address| address.append_to(page.path()))
+    address.map(|address| address.append_to(&url)).unwrap_or(url)
 }
 
 /// Returns the page on which this tab continues after a sign-in or an enrolment.
@@ -102,7 +99,7 @@ pub struct ReturnApplication {
 pub fn return_application() -> Option<ReturnApplication> {
     let address = ReturnAddress::current()?;
     let (name, host) = match &address.destination {
-        Destination::Page(_) => return None,
+        Destination::Page(_) | Destination::Via(..) => return None,
         Destination::Application(request) => {
             let host = request.url.parse::<Target>().ok()?.host().to_owned();
             (request.name.clone().unwrap_or_else(|| host.clone()), Some(host))

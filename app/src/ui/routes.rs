@@ -560,7 +560,7 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
 /// Returns the extension for the response if the request is on the way to an application that uses OpenID Connect.
 fn keep_opener(site: &Site, uri: &Uri) -> Option<Extension<KeepOpener>> {
     let address = ReturnAddress::from_query(site, uri.query()?)?;
-    matches!(address.destination, Destination::Authorization(_)).then_some(Extension(KeepOpener))
+    matches!(address.destination.last(), Destination::Authorization(_)).then_some(Extension(KeepOpener))
 }
 
 /// Runs a future under a new reactive owner without a parent. Leptos keeps the current owner in a thread-local, where

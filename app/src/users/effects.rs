@@ -38,7 +38,7 @@ impl Recorders {
 pub(crate) struct Effects<'a> {
     pub now: Timestamp,
     pub audit: Vec<AuditEvent>,
-    pub notifications: Vec<Notification>,
+    notifications: Vec<Notification>,
     /// The attempt counters to reset.
     pub resets: Vec<Key>,
     activity: Vec<LogEntry>,
@@ -124,6 +124,11 @@ impl<'a> Effects<'a> {
     ) -> Result<()> {
         self.log(user, context, factor, change.kind())?;
         Ok(self.notify(user, context, change)?)
+    }
+
+    /// Drops the notification about a new browser, for a sign-in that is announced in another way.
+    pub fn drop_new_browser_notification(&mut self) {
+        self.notifications.retain(|notification| notification.kind != EventKind::SignedIn);
     }
 
     /// Copies the first notification to the former addresses that can still be restored. An attacker may have changed

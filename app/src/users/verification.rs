@@ -426,10 +426,7 @@ impl VerificationContext for UserVerification<'_> {
         effects.log(user, context, kind, event)?;
         if let Some(codes) = user.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
             let remaining = recovery_codes::State::read(&codes.state)?.remaining();
-            // Replaces the notification about a new browser, but not those about a restored address.
-            if opens.is_some_and(|session| session.restored_address.is_none()) {
-                effects.notifications.clear();
-            }
+            effects.drop_new_browser_notification();
             effects.notify(user, context, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
             effects.notify(user, context, &AccountChange::enrolment(user, name.clone(), None))?;

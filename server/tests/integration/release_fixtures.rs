@@ -252,7 +252,7 @@ impl Portal {
                 Factor::RecoveryCode { code } => Some(("recovery", "code", code.clone())),
             };
             if let Some((form, field, value)) = second_step {
-                page.page(200, "Confirm your second factor");
+                page.page(200, "Confirm with a second method");
                 browser.post_form(&format!("/forms/sign-in/{form}"), &[(field, &value)]).await;
             }
         }

@@ -106,7 +106,7 @@ pub enum Refusal {
     AddressReserved,
     /// The email address is not reserved.
     AddressNotReserved,
-    /// The address of an account can be changed only on the account page.
+    /// The address of an account can be changed only from the profile page.
     AddressOfAccount,
     /// The factor cannot be renamed: the name of an email factor is its address.
     FixedName,

@@ -3,7 +3,7 @@
 use super::items::{ItemLabel, Topic};
 use crate::account::service::Accounts;
 use crate::i18n::event_source;
-use crate::ui::factor::FactorCatalog;
+use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::prelude::*;
 use postern_core::factor::email_code;
 use postern_core::model::{Event, EventKind, Refusal, Timestamp, summarize};
@@ -48,7 +48,8 @@ pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Time
 fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
     use EventKind::{Cloned, Disowned, FactorLocked, Reset, SessionsEnded, SignedIn, SignedOut, WrongAnswers};
     let is_email_only = event.kind == SignedIn && event.factor == email_code::KIND;
-    let factor = if is_email_only { String::new() } else { catalog.label(&event.factor).name };
+    let label = catalog.get(&event.factor).map_or_else(|| catalog.label(&event.factor), FactorModule::account_label);
+    let factor = if is_email_only { String::new() } else { label.name };
     let is_suspicious = matches!(event.kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
     let icon = match event.kind {
         _ if is_suspicious => IconName::Alert,

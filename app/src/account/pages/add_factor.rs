@@ -4,13 +4,12 @@ use postern_core::assurance;
 use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
-use url::form_urlencoded;
 
 use crate::account::service::Accounts;
 use crate::factors::recovery::after_setup;
 use crate::factors::webauthn::{SecurityKeys, create_passkey_form};
-use crate::hardware_tokens::HardwareTokens;
-use crate::i18n::{SLOT, support_contact};
+use crate::hardware_tokens::{HardwareTokens, confirmation_url};
+use crate::i18n::SLOT;
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::SIGN_OUT;
 use crate::ui::prelude::*;
@@ -80,8 +79,12 @@ async fn load_page() -> UiResult {
     let count = |kind: FactorKind| state.enrolled().filter(|factor| factor.kind == kind).count();
     let kinds = catalog.by_recommendation().filter(|it| it.strength() >= minimum && it.can_add(count(it.kind())));
     let tokens = HardwareTokens::unconfirmed(state.user()).filter(|_| minimum < FactorStrength::Key);
+    let has_key = !assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty();
+    // A fresh code is enough to add a key, so no step-up with an approved key will come first.
+    let has_fresh_code =
+        assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Code);
     let needs_approval = assurance::required_strength(state.user()) == FactorStrength::Key
-        && assurance::kinds_with_strength(state.user(), FactorStrength::Key).is_empty()
+        && (has_fresh_code || !has_key)
         && !state.must_enrol;
     let card = AddFactorCard {
         page,
@@ -91,7 +94,7 @@ async fn load_page() -> UiResult {
         address: state.account_address()?.to_string(),
         has_second_factor: state.has_second_factor(),
         has_recovery_codes: state.recovery_codes_left()?.is_some(),
-        approver: needs_approval.then(|| support_contact(request.app.support.as_deref())),
+        approver: needs_approval.then(contact),
         flash: request.flash(page).await?.unwrap_or_default(),
     };
     let title = card.title();
@@ -108,6 +111,7 @@ async fn find_reason(
     let application = return_application().map(|application| application.name);
     if page == Page::UpcomingLevel {
         let levels = accounts.upcoming_levels(state).await?;
+        // Prefer the application that is being opened to the one whose level starts first.
         let upcoming = levels.into_iter().min_by_key(|(name, _)| Some(name) != application.as_ref());
         return Ok(upcoming.map(|(name, upcoming)| {
             let minimum = if upcoming.needs_key() { FactorStrength::Key } else { FactorStrength::Code };
@@ -180,7 +184,9 @@ impl AddFactorCard {
         let others = self.kinds.iter().filter(|kind| **kind != security_key::KIND).filter_map(|kind| catalog.get(kind));
         let (apps, rare): (Vec<_>, Vec<_>) = others.partition(|module| module.kind() == totp::KIND);
         let apps: Vec<_> = apps.into_iter().map(|module| begin_button(module, Kind::Outlined)).collect();
-        let rare: Vec<_> = rare.into_iter().map(|module| begin_button(module, Kind::Quiet)).collect();
+        // Somebody who was handed a token would take "Use an HOTP token" for the way to confirm it.
+        let rare = rare.into_iter().filter(|_| self.tokens.is_empty());
+        let rare: Vec<_> = rare.map(|module| begin_button(module, Kind::Quiet)).collect();
         let tokens: Vec<_> = self.tokens.iter().map(|serial| token_link(serial, Kind::Outlined)).collect();
         let footnote = match self.reason {
             Reason::Offer => Some(t!("passkey-offer-text")),
@@ -232,8 +238,7 @@ pub(super) fn upcoming_level_text(name: &str, at: Timestamp, needs_passkey: bool
 
 /// Links to the page that confirms an assigned hardware token.
 pub(super) fn token_link(serial: &str, kind: Kind) -> AnyView {
-    let query = form_urlencoded::Serializer::new(String::new()).append_pair("id", serial).finish();
-    let href = format!("{}?{query}", Page::ConfirmToken);
+    let href = confirmation_url(serial);
     view! { <ButtonLink label=t!("hardware-token-set-up", serial = serial) href kind icon=IconName::Token /> }
         .into_any()
 }
@@ -280,6 +285,7 @@ pub(super) fn samples(samples: &mut crate::ui::samples::Samples) {
     for (name, card) in [
         ("first", first(Reason::Choice)),
         ("required", AddFactorCard { tokens: vec!["TK0001".to_owned()], ..first(Reason::Required) }),
+        ("token-taken-back", AddFactorCard { flash: Refusal::NotEnrolled.into(), ..first(Reason::Required) }),
         ("recovery", another(Reason::Recovery)),
         ("another", another(Reason::Choice)),
         ("for-application", first(Reason::Application("Wiki".to_owned()))),

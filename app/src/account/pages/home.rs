@@ -1,6 +1,6 @@
 //! `/account`: the person's applications as tiles, below at most one suggestion.
 
-use postern_core::model::Refusal;
+use postern_core::model::{FactorStrength, Refusal};
 
 use super::add_factor::{token_link, upcoming_level_text};
 use super::flash::flash_note;
@@ -93,7 +93,9 @@ fn HomePage(home: Home) -> impl IntoView {
 fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
     let ApplicationVerdict { name, description, url, access, .. } = application;
     let obstacle = match access {
-        AccessVerdict::LevelTooLow { level: ..=2, .. } => Some((t!("applications-needs"), Page::AddFactor)),
+        AccessVerdict::LevelTooLow { level, .. } if level < FactorStrength::Key.level() => {
+            Some((t!("applications-needs"), Page::AddFactor))
+        }
         AccessVerdict::LevelTooLow { .. } if has_unapproved_key => {
             Some((t!("applications-needs", "approval"), Page::Security))
         }

@@ -5,7 +5,7 @@
 
 use super::flash::flash_note;
 use super::method::{Authenticator, Method};
-use super::security::devices::{app_password_row, device_row};
+use super::security::devices::{ListedAppPassword, app_password_row, device_row, list_app_passwords};
 use crate::account::service::Accounts;
 use crate::i18n::support_contact;
 use crate::oidc::Device;
@@ -13,7 +13,7 @@ use crate::ui::prelude::*;
 use crate::ui::{Destination, RefusedForm, ReturnAddress, handle_refusal};
 use postern_core::assurance;
 use postern_core::factor::{hotp, recovery_codes, security_key};
-use postern_core::model::{AppPassword, FactorKind, FactorStrength, Refusal, Timestamp};
+use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 
 const PAGE: Page = Page::LostDevice;
 
@@ -33,12 +33,12 @@ pub struct LostDevice {
     pub new_key_needs_approval: bool,
     /// The devices that are signed in, except this one.
     pub devices: Vec<Device>,
-    pub app_passwords: Vec<AppPassword>,
+    pub app_passwords: Vec<ListedAppPassword>,
     pub support: Option<String>,
     pub flash: FlashMessage,
     /// Where the owner continues afterwards.
     pub next: Page,
-    /// Brings each step back to this page.
+    /// Brings each step back to this page, without losing where it leads.
     pub return_address: Option<ReturnAddress>,
 }
 
@@ -59,6 +59,14 @@ async fn load_page() -> UiResult {
     devices.retain(|device| Some(device.handle) != state.device());
     let has_fresh_key =
         assurance::fresh_strength(state.user(), state.session.handle, state.now) == Some(FactorStrength::Key);
+    let next = ReturnAddress::current().map(|it| it.destination.last().clone()).filter(|next| next.page() != PAGE);
+    let after_step = match &next {
+        Some(next) => {
+            ReturnAddress::new(&request.app, next.clone())?.set_current();
+            Destination::Via(PAGE, Box::new(next.clone()))
+        }
+        None => Destination::Page(PAGE),
+    };
     let lost = LostDevice {
         methods: Method::usable(&state, &catalog()),
         codes_left: state.recovery_codes_left()?.map_or(0, |(left, _)| left),
@@ -67,11 +75,11 @@ async fn load_page() -> UiResult {
         has_fresh_key,
         new_key_needs_approval: !has_fresh_key && assurance::required_strength(state.user()) == FactorStrength::Key,
         devices,
-        app_passwords: account.app_passwords.clone(),
+        app_passwords: list_app_passwords(&account.app_passwords),
         support: request.app.support.clone(),
         flash: request.flash(PAGE).await?.unwrap_or_default(),
-        next: ReturnAddress::current().map(|it| it.page()).filter(|page| *page != PAGE).unwrap_or(Page::Security),
-        return_address: Some(ReturnAddress::new(&request.app, Destination::Page(PAGE))?),
+        next: next.as_ref().map_or(Page::Security, Destination::page),
+        return_address: Some(ReturnAddress::new(&request.app, after_step)?),
     };
     let page = view! { <LostDevicePage lost now=state.now /> };
     Ok(Reply::page(t!("lost-title"), &["local-time.js", "countdown.js"], page))

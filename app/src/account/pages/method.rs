@@ -26,10 +26,10 @@ impl Authenticator {
     fn of_key(key: &security_key::State) -> Self {
         if key.backed_up {
             Self::Synced
-        } else if key.transports.iter().any(|transport| ["internal", "hybrid"].contains(&transport.as_str())) {
-            Self::Platform
-        } else {
+        } else if key.is_hardware_key() {
             Self::SecurityKey
+        } else {
+            Self::Platform
         }
     }
 
@@ -63,9 +63,8 @@ impl Method {
     }
 
     pub fn new(record: &FactorRecord, state: &SessionState, catalog: &FactorCatalog) -> Self {
-        let is_key = record.kind == security_key::KIND;
         // A corrupt key is listed too, so that it can be removed.
-        let key = is_key.then(|| security_key::State::read(&record.state).ok()).flatten();
+        let key = security_key::State::of(record);
         let mut assigned = state.account().into_iter().flat_map(|account| &account.hardware_tokens);
         let is_token = record.kind == hotp::KIND || assigned.any(|token| token.factor == record.id);
         let authenticator = match &key {
@@ -103,10 +102,13 @@ impl Method {
 
     /// Renders the name, what the method can do, and its last use.
     pub fn label(&self, now: Timestamp) -> AnyView {
-        let role =
-            if self.is_passkey { positive_badge(t!("security-passkey")) } else { badge(t!("security-second-factor")) };
+        let role = if self.is_passkey {
+            self.unless_in_name(t!("security-passkey")).map(positive_badge)
+        } else {
+            Some(badge(t!("security-second-factor")))
+        };
         let approval = self.needs_approval().then(|| badge(t!("security-needs-approval")));
-        let badges = std::iter::once(role).chain(approval).collect();
+        let badges = role.into_iter().chain(approval).collect();
         self.label_with(badges, last_used(self.record.last_used_at, now))
     }
 
@@ -116,9 +118,14 @@ impl Method {
             Authenticator::Platform => t!("security-on-one-device"),
             _ => self.kind_name.clone(),
         };
-        let description = (description != self.record.name).then(|| description.into_any());
+        let description = self.unless_in_name(description).map(IntoAny::into_any);
         let facts = description.into_iter().chain([fact]).collect();
         view! { <ItemLabel icon=self.authenticator.icon() name=self.record.name.clone() badges facts /> }.into_any()
+    }
+
+    /// Drops a text that would only repeat the name, such as "Passkey" beside "Passkey 2".
+    fn unless_in_name(&self, text: String) -> Option<String> {
+        (!self.record.name.starts_with(&text)).then_some(text)
     }
 
     pub fn remove_link(&self) -> AnyView {

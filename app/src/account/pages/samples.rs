@@ -12,7 +12,7 @@ use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
 use super::save_session::SaveSessionPage;
-use super::security::devices::Access;
+use super::security::devices::{Access, ListedAppPassword};
 use super::security::{CodesLeft, Security, SecurityPage, SignInMethod};
 use crate::account::from_session::ClaimableFactor;
 use crate::account::reports::{ReportLinkDetails, RestoreRequirement};
@@ -29,7 +29,6 @@ use postern_core::model::{
     EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit, Timestamp,
     TrustedBrowser,
 };
-use postern_core::rules::session_timeouts::SessionTimeouts;
 
 const ADDRESS: &str = "ada@example.org";
 const PHONE: &str = "Ada\u{2019}s phone";
@@ -87,13 +86,12 @@ fn events() -> Vec<Event> {
     kinds.zip(0..).map(event).collect()
 }
 
-fn app_password(name: &str, hosts: &[&str], expired: Option<i64>, used: Option<i64>) -> AppPassword {
+fn app_password(name: &str, applications: &[&str], expired: Option<i64>, used: Option<i64>) -> ListedAppPassword {
     let value = AppPasswordValue::new([0; 16].into(), [1; 16].into(), Default::default());
     let mut password = AppPassword::new(&value, name.to_owned(), ago(5_000_000));
-    password.levels = hosts.iter().map(|host| (host.to_string(), 2)).collect();
     password.expires_at = expired.map(ago);
     password.last_use = used.map(|used| LastUse { at: ago(used), network: "192.0.2.7".to_owned() });
-    password
+    ListedAppPassword { password, applications: applications.iter().map(ToString::to_string).collect() }
 }
 
 fn admin_token() -> AdminToken {
@@ -134,12 +132,11 @@ fn access() -> Access {
             device(3, BrowserName::default(), "198.51.100.23", 4000, &[]),
             Device { is_program: true, ..device(4, firefox.clone(), "192.0.2.7", 9000, &["Deploy tool"]) },
         ],
-        timeouts: SessionTimeouts::default(),
         trusted: vec![trusted(1, firefox, 2400), trusted(2, safari, 900_000)],
         app_passwords: vec![
-            app_password("Calendar", &["calendar.example.org"], Some(-20_000_000), Some(240)),
-            app_password("Backup script", &["wiki.example.org", "*.apps.example.org"], None, None),
-            app_password("Old tablet", &["calendar.example.org"], Some(9_000), Some(10_000)),
+            app_password("Thunderbird", &["Calendar"], Some(-20_000_000), Some(240)),
+            app_password("Backup script", &["*.apps.example.org", "Wiki"], None, None),
+            app_password("Old tablet", &["Calendar"], Some(9_000), Some(10_000)),
         ],
         offers_app_passwords: true,
     }

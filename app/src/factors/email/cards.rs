@@ -88,7 +88,6 @@ pub fn AddressCard(
     form: AddressForm,
     #[prop(default = t!("email-code-address"))] label: String,
     #[prop(into)] hint: String,
-    #[prop(default = "email")] autocomplete: &'static str,
 ) -> impl IntoView {
     let AddressForm { value: input, is_invalid: has_error, .. } = form;
     view! {
@@ -99,7 +98,7 @@ pub fn AddressCard(
                     name="address"
                     value=input
                     kind="email"
-                    autocomplete=autocomplete
+                    autocomplete="email"
                     hint=hint
                     refused=has_error
                     autofocus=true

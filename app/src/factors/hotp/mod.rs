@@ -40,7 +40,7 @@ impl FactorModule for Hotp {
     }
 
     fn add_action(&self) -> Option<String> {
-        Some(oath::add::begin_action::<Setting>())
+        Some(oath::add::add_action::<Setting>())
     }
 
     fn page(&self) -> Option<Page> {

@@ -25,7 +25,7 @@ pub fn routes<S: OathPage>(users: &Users) -> Routes {
 }
 
 /// Returns the action of the form that creates a secret and leads to its QR code.
-pub fn begin_action<S: OathPage>() -> String {
+pub fn add_action<S: OathPage>() -> String {
     action::<BeginAdding>(scope(&S::KIND))
 }
 
@@ -133,7 +133,7 @@ fn start_card<S: OathPage>(note: Option<NoteView>) -> AnyView {
         <CardPage>
             <Heading title=S::scan_message().title />
             {note.map(|note| view! { <Note note /> })}
-            <ButtonForm action={begin_action::<S>()} label=t!("oath-show") />
+            <ButtonForm action={add_action::<S>()} label=t!("oath-show") />
             <div class="links">{other_methods()}</div>
         </CardPage>
     }

@@ -74,7 +74,7 @@ fn RecoveryCodesPage(
     added: Option<String>,
 ) -> impl IntoView {
     let NewRecoveryCodes { codes, created_at, pending_set } = set;
-    let next = if added.is_some() { next_page() } else { Page::Security };
+    let destination = if added.is_some() { next_page() } else { Page::Security };
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let items =
@@ -84,7 +84,7 @@ fn RecoveryCodesPage(
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
-        None => view! { <p class="next-step"><ButtonLink label href=next.path() /></p> }.into_any(),
+        None => view! { <p class="next-step"><ButtonLink label href=destination.path() /></p> }.into_any(),
     };
     view! {
         <CardPage class="codes-page">

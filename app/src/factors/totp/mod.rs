@@ -39,7 +39,7 @@ impl FactorModule for Totp {
     }
 
     fn add_action(&self) -> Option<String> {
-        Some(oath::add::begin_action::<Setting>())
+        Some(oath::add::add_action::<Setting>())
     }
 
     fn page(&self) -> Option<Page> {

@@ -4,7 +4,7 @@ use super::service::PasskeyDetails;
 use crate::i18n::Message;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
-use postern_core::model::{FactorId, Timestamp};
+use postern_core::model::{FactorId, Refusal, Timestamp};
 
 /// Returns the form that asks for a key at sign-in and step-up.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
@@ -54,9 +54,11 @@ pub fn passkey_form(
 
 /// Returns a form that registers a passkey under a generated name. `flash` says how the previous attempt went.
 pub fn create_passkey_form(flash: &FlashMessage, action: String, origin: &str, now: Timestamp) -> ChallengeForm {
-    let note = match flash.outcome() {
-        Some(Outcome::SubmitAgain) => Some(NoteView::done(message!("step-up-confirmed"))),
-        _ => flash.refusal().map(|refusal| describe(refusal, now, &KeyWording { key_name: None, in_challenge: false })),
+    let note = match (flash.outcome(), flash.refusal()) {
+        (Some(Outcome::SubmitAgain), _) => Some(NoteView::done(message!("step-up-confirmed"))),
+        // A registration needs no existing key, so this is about another factor.
+        (_, Some(gone @ Refusal::NotEnrolled)) => Some(describe(gone, now, &DefaultWording)),
+        (_, refusal) => refusal.map(|it| describe(it, now, &KeyWording { key_name: None, in_challenge: false })),
     };
     let banner = view! {
         <NoScript>{t!("passkey-no-scripts")}</NoScript>

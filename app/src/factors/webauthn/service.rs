@@ -16,9 +16,8 @@ use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
 use postern_core::engine::{self, InternalError, Result, UseCaseError};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
-    self, AuthenticationCeremony, AuthenticationResponse, CreationChallengeResponse, KIND, KeyForm,
-    RegistrationCeremony, RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity,
-    WrappedVaultId, all_credentials,
+    self, AuthenticationCeremony, AuthenticationResponse, CreationChallengeResponse, KIND, RegistrationCeremony,
+    RegistrationResponse, RelyingParty, RequestChallengeResponse, State, UserEntity, WrappedVaultId, all_credentials,
 };
 use postern_core::model::{
     FactorId, FactorRecord, KeyResponseError, Proof, Refusal, SessionContext, Timestamp, User, UserId,
@@ -419,12 +418,12 @@ fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String>
     Ok(name.map_or_else(|| default_name(&keys, new), str::to_owned))
 }
 
-/// Names a new key after its provider, or else after its form. A name that is taken gets the first free number from 2.
+/// Names a new key after its provider, or else after its type. A name that is taken gets the first free number from 2.
 fn default_name(keys: &[Key], new: &State) -> String {
-    let base = match (new.provider(), new.form()) {
-        (Some(provider), _) => provider.to_owned(),
-        (None, KeyForm::BuiltIn | KeyForm::Phone) => t!("webauthn-default-name", "passkey"),
-        (None, KeyForm::Token) => t!("webauthn-default-name"),
+    let base = match new.provider() {
+        Some(provider) => provider.to_owned(),
+        None if new.is_hardware_key() => t!("webauthn-default-name"),
+        None => t!("webauthn-default-name", "passkey"),
     };
     let numbered = (2..=keys.len() + 1).map(|number| format!("{base} {number}"));
     let is_free = |name: &String| keys.iter().all(|key| key.record.name != *name);

@@ -93,7 +93,10 @@ impl FormError {
             }
             R::InvalidSecret(error) => (Message::new(t!("quorum-secret-refused"), secret_error(error)), Some(Secret)),
             R::InvalidNumbers => (message!("quorum-invalid-numbers"), Some(Numbers)),
-            R::TooManyShares { limit: max } => (message_with!("quorum-too-many-shares", max), Some(Numbers)),
+            R::TooManyShares { limit: max } => {
+                let text = t!("quorum-too-many-shares", "text", contact = contact());
+                (Message::new(t!("quorum-too-many-shares", max = max), text), Some(Numbers))
+            }
             R::InvalidRecipient(line) => (message_with!("quorum-invalid-recipient", line), Some(Recipients)),
             R::UnsupportedAgeKey(line) => (message_with!("quorum-unsupported-age-key", line), Some(Recipients)),
             R::DuplicateRecipient(line) => (message_with!("quorum-duplicate-recipient", line), Some(Recipients)),
@@ -156,6 +159,6 @@ fn share_error(error: ShareError) -> Message {
         ShareError::Index => message!("quorum-share-index"),
         ShareError::Truncated => message!("quorum-share-cut"),
         ShareError::Damaged | ShareError::Inconsistent => message!("quorum-share-damaged"),
-        ShareError::Version => message!("quorum-share-version"),
+        ShareError::Version => message!("quorum-share-version", contact = contact()),
     }
 }

@@ -38,11 +38,12 @@ pub fn with_addresses(text: &str) -> AnyView {
     }
 }
 
-/// An email address that can wrap after the `@` and after dots.
+/// An email address. A long one can wrap after the `@` and after dots.
 #[component]
 pub fn Address(#[prop(into)] address: String) -> impl IntoView {
+    let is_long = address.chars().count() > MAX_UNBROKEN_LEN;
     let pieces = address
-        .split_inclusive(BREAK_AFTER)
+        .split_inclusive(|character| is_long && BREAK_AFTER.contains(&character))
         .enumerate()
         .map(|(number, piece)| {
             // No trailing `<wbr>`, which could push a following full stop onto its own line.

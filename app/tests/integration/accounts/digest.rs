@@ -22,7 +22,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let emails = app.notifications_sent_by(rename_repeatedly(&ada, 50)).await;
-    assert_eq!(with_subject(&emails, "A factor of your account was renamed").len(), 3);
+    assert_eq!(with_subject(&emails, "A sign-in method of your account was renamed").len(), 3);
     assert_eq!(emails.len(), 3);
     let later = app
         .notifications_sent_by(async {
@@ -35,7 +35,7 @@ async fn repeated_event_sends_three_notifications_then_digest() {
     assert_eq!((digests.len(), later.len()), (1, 2));
     let text = digests[0].text.expose();
     assert_eq!(digests[0].to.to_string(), ADA);
-    let renamed = "A factor of your account was renamed: 47 times";
+    let renamed = "A sign-in method of your account was renamed: 47 times";
     for part in [renamed, "ticket=", &ada.context.network.to_string()] {
         assert!(text.contains(part), "{part} in {text}");
     }
@@ -81,14 +81,15 @@ async fn digest_combines_all_event_kinds_across_instances() {
         .await;
     assert_eq!(
         (
-            with_subject(&emails, "A factor of your account was renamed").len(),
+            with_subject(&emails, "A sign-in method of your account was renamed").len(),
             with_subject(&emails, "The data of your account was exported").len()
         ),
         (3, 3)
     );
     app.advance(STEP_UP_WINDOW);
     let digest = app.notifications().await.pop().expect("an email");
-    for part in ["A factor of your account was renamed: 7 times", "The data of your account was exported: once"] {
+    for part in ["A sign-in method of your account was renamed: 7 times", "The data of your account was exported: once"]
+    {
         assert!(digest.text.expose().contains(part), "{part} in {}", digest.text.expose());
     }
     ada.submit_current_totp(&phone).await.done();
@@ -100,7 +101,7 @@ async fn digest_combines_all_event_kinds_across_instances() {
         .await;
     let digests = with_subject(&emails, "More changes to your account");
     assert_eq!((digests.len(), emails.len()), (1, 4));
-    assert!(digests[0].text.expose().contains("A factor of your account was renamed: 2 times"));
+    assert!(digests[0].text.expose().contains("A sign-in method of your account was renamed: 2 times"));
 }
 
 #[tokio::test]

@@ -10,7 +10,8 @@ use postern_core::model::{BrowserName, Email, Language, Refusal, Secret};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
-    BOB, MINUTE, email_account, plain_codes, recovery, totp, with_key, with_recovery_codes, with_totp,
+    BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, totp, with_key, with_recovery_codes,
+    with_totp,
 };
 use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, code};
 use postern_app::i18n;
@@ -76,7 +77,7 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     let email = assert_notifies(
         &ada,
         Box::pin(ada.submit_totp(&correct_code)),
-        &["A factor was added to your account", "Authenticator app"],
+        &["A sign-in method was added to your account", "Authenticator app"],
     )
     .await;
     assert!(!email.text.expose().contains(&correct_code));
@@ -84,26 +85,26 @@ async fn adding_renaming_and_removing_factor_notifies_owner() {
     assert_notifies(
         &ada,
         portal.users.rename_factor(&ada.context, id, "Old phone"),
-        &["A factor of your account was renamed", "Old phone"],
+        &["A sign-in method of your account was renamed", "Old phone"],
     )
     .await;
     assert_notifies(
         &ada,
         portal.users.remove_factor(&ada.context, id),
-        &["A factor was removed from your account", "Old phone"],
+        &["A sign-in method was removed from your account", "Old phone"],
     )
     .await;
     let mut token = ada.start_hotp().await;
     assert_notifies(
         &ada,
         Box::pin(ada.submit_hotp(&token.press())),
-        &["A factor was added to your account", "Hardware token"],
+        &["A sign-in method was added to your account", "Hardware token"],
     )
     .await;
     assert_notifies(
         &ada,
         Box::pin(ada.try_register(&mut Authenticator::new(1))),
-        &["A factor was added to your account", "Security key"],
+        &["A sign-in method was added to your account", "Security key"],
     )
     .await;
 }
@@ -211,6 +212,33 @@ async fn recovery_code_notification_states_remaining_count() {
     let secret = codes[0].replace('-', "");
     let content = format!("{}{}", emails[0].text.expose(), emails[0].html.expose()).replace('-', "");
     assert!(!content.contains(&secret));
+}
+
+#[tokio::test]
+async fn restoring_an_address_with_a_recovery_code_sends_one_email_to_each_address() {
+    let app = TestApp::open().await;
+    let (intruder, _, codes) = with_recovery_codes(&app).await;
+    intruder.change_address(BOB).await;
+    app.deliver_and_wait_for_digest().await;
+    let link = link_token_sent_to(&app, ADA).await;
+    let mut ada = with_firefox(app.visitor().await);
+    let pending = app.portal.reports.begin_address_restore(&ada.context, &link).await.done();
+    ada.context.session = pending.expect("a pending sign-in");
+
+    let emails = app.notifications_sent_by(async { ada.submit_factor(&recovery(&codes[0])).await.done() }).await;
+    let to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
+    assert_eq!(to, [BOB, ADA]);
+    assert_mentions(&ada, &emails[0], &["The email address of your account was changed back"]);
+    assert_mentions(&ada, &emails[1], &["A recovery code was used"]);
+}
+
+#[tokio::test]
+async fn redeeming_a_recovery_link_in_a_new_browser_sends_one_email() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    let link = app.issue_recovery_token(ADA).await;
+    let ada = with_firefox(app.visitor().await);
+    assert_notifies(&ada, Box::pin(ada.redeem(&link)), &["Someone signed in with a recovery link"]).await;
 }
 
 #[tokio::test]

@@ -169,7 +169,7 @@ impl Owner {
 /// Returns a browser that has passed the email step and still needs a second factor.
 pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
-    pass_email_step(app, &mut browser, address).await.page(200, "Confirm your second factor");
+    pass_email_step(app, &mut browser, address).await.page(200, "Confirm with a second method");
     browser
 }
 

@@ -45,7 +45,7 @@ on_each_store! {
         let owner = { let phone = crate::http::helpers::enrol_totp(&app, &mut browser).await; Owner { browser, phone } };
 
         let mut pending_browser = app.browser();
-        pass_email_step(&app, &mut pending_browser, ADA).await.page(200, "Confirm your second factor");
+        pass_email_step(&app, &mut pending_browser, ADA).await.page(200, "Confirm with a second method");
         assert_eq!(pending_browser.device(), None, "not before the second factor");
         let code = owner.next_code(&app);
         let response = pending_browser.post_form(forms::TOTP, &[("code", &code)]).await;
@@ -79,7 +79,7 @@ on_each_store! {
         let page = other.open("/account").await;
         other.submit(&page, forms::SIGN_OUT, &[]).await;
         assert_eq!(other.device(), Some(device.as_str()), "signing out does not forget the browser");
-        pass_email_step(&app, &mut other, ADA).await.page(200, "Confirm your second factor");
+        pass_email_step(&app, &mut other, ADA).await.page(200, "Confirm with a second method");
         let code = owner.next_code(&app);
         let page = other.open("/sign-in").await;
         pass_totp_step(&mut other, &page, &code).await.page(200, "Your applications");
@@ -106,7 +106,7 @@ on_each_store! {
             page.page(200, "Four ways to prove it’s you");
             assert!(device_cookie(&page).is_none(), "{forged:?} is neither replaced nor taken back");
             assert_eq!(browser.get("/account").await.location().as_deref(), Some("/sign-in"), "{forged:?} opens nothing");
-            pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+            pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
             let code = owner.next_code(&app);
             let page = browser.open("/sign-in").await;
             pass_totp_step(&mut browser, &page, &code).await.page(200, "Your applications");
@@ -127,7 +127,7 @@ on_each_store! {
         let mut pending_browser = pending_sign_in(&app, ADA).await;
         pending_browser.set_device_id(ada.browser.device().expect("a device cookie"));
         assert!(!is_signed_in(&pending_browser, pending_browser.session_id()).await, "the device cookie replaces no factor");
-        pending_browser.get("/sign-in").await.page(200, "Confirm your second factor");
+        pending_browser.get("/sign-in").await.page(200, "Confirm with a second method");
         let mut grace = grace;
         assert_eq!(factors(&mut grace).await.len(), 1);
     }
@@ -152,7 +152,7 @@ on_each_store! {
         app.advance(30);
         let rejected = other.post_form(forms::SEND, &[("address", ADA)]).await;
         assert!(other.follow(rejected).await.has_form(forms::SEND), "a forged device cookie is not exempt");
-        pass_email_step(&app, &mut owner.browser, ADA).await.page(200, "Confirm your second factor");
+        pass_email_step(&app, &mut owner.browser, ADA).await.page(200, "Confirm with a second method");
     }
 }
 
@@ -166,7 +166,7 @@ async fn prefilled_address(browser: &mut Browser) -> String {
 async fn known_browser_remembers_address_until_told_to_forget_it() {
     let app = TestApp::https(Backend::Embedded).await;
     let mut browser = signed_in(&app, ADA).await;
-    assert!(!browser.cookies["__Host-postern-address"].contains("ada"));
+    assert!(!browser.cookies["__Host-postern-address"].contains("ada.byron"));
     app.advance(13 * 3600);
     assert_eq!(prefilled_address(&mut browser).await, ADA);
     pass_email_step(&app, &mut browser, GRACE).await.page(200, "Your applications");

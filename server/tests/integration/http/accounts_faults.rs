@@ -45,7 +45,7 @@ async fn pending_browser(portal: &TestPortal) -> Browser {
     let mut browser = portal.browser().await;
     let code = request_code(portal, &mut browser).await;
     browser.post_form(forms::CHECK, &[("code", &code)]).await;
-    browser.get("/sign-in").await.page(200, "Confirm your second factor");
+    browser.get("/sign-in").await.page(200, "Confirm with a second method");
     browser
 }
 
@@ -163,7 +163,7 @@ async fn redis_outage_during_sign_in_consumes_no_code() {
     let page = at_totp_step.open("/sign-in").await;
     pass_totp_step(&mut at_totp_step, &page, &totp).await.page(200, "Your applications");
     let page = at_email_step.open("/sign-in").await;
-    at_email_step.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
+    at_email_step.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm with a second method");
     assert_eq!(session_count(&mut owner.browser).await, 2);
 }
 
@@ -176,7 +176,7 @@ on_each_store! {
         // Empties the queue, so that the only delivery that can fail is that of the next code.
         wait_for_code(&app, ADA, 1).await;
         wait_for_emails(&app, ADA, "Your account was created", 1).await;
-        wait_for_emails(&app, ADA, "A factor was added", 1).await;
+        wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
         app.restart().await;
 
         app.mail.stop().await;
@@ -188,7 +188,7 @@ on_each_store! {
         app.mail.start_again().await;
         app.advance(20);
         let code = wait_for_code(&app, ADA, 2).await;
-        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
+        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm with a second method");
     }
 }
 

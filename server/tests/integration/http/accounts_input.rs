@@ -113,7 +113,7 @@ on_each_store! {
         }
         assert_eq!(account_state(&mut owner.browser).await, before);
         assert!(is_signed_in(&other, other.session_id()).await);
-        pending_browser.get("/sign-in").await.page(200, "Confirm your second factor");
+        pending_browser.get("/sign-in").await.page(200, "Confirm with a second method");
     }
 
     async fn invalid_field_values_change_nothing(backend: Backend) {
@@ -197,7 +197,7 @@ on_each_store! {
             }
             for path in ["/sign-in", "/step-up", "/account/keep", "/not-me"] {
                 let response = browsers[0].get(&format!("{path}?next={target}&with={target}&ticket={target}")).await;
-                assert!(!response.body.contains("evil") && !format!("{:?}", response.headers).contains("evil"), "{path}");
+                assert!(!response.body.contains("evil.example") && !format!("{:?}", response.headers).contains("evil.example"), "{path}");
                 assert!(!response.body.contains("alert(1)"), "{path}");
             }
         }

@@ -90,9 +90,9 @@ on_each_store! {
         request_sign_in_code(&app, &mut browser, ADA).await;
         assert_page(&mut browser, "/sign-in", "mail").await;
         let mut pending_browser = pending_sign_in(&app, ADA).await;
-        assert_page(&mut pending_browser, "/sign-in", "Confirm your second factor").await;
+        assert_page(&mut pending_browser, "/sign-in", "Confirm with a second method").await;
         for kind in ["totp", "recovery", "security-key", "nonsense"] {
-            assert_page(&mut pending_browser, &format!("/sign-in?with={kind}"), "Confirm your second factor").await;
+            assert_page(&mut pending_browser, &format!("/sign-in?with={kind}"), "Confirm with a second method").await;
         }
         assert_redirects(&mut pending_browser, "/account", "/sign-in").await;
     }
@@ -100,7 +100,7 @@ on_each_store! {
     async fn not_me_link_suspends_factor_after_confirmation(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
-        let path = emailed_link(&app, ADA, "A factor was added").await;
+        let path = emailed_link(&app, ADA, "A sign-in method was added").await;
         let mut reader = app.browser();
         reader.get("/").await;
         let page = assert_page(&mut reader, &path, "Was this you?").await;

@@ -93,7 +93,7 @@ on_each_store! {
         let mut browser = app.browser();
         let (page, code) = request_sign_in_code(&app, &mut browser, ADA).await;
         let old_session_id = browser.session_id().to_owned();
-        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
+        browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm with a second method");
         assert_ne!(browser.session_id(), old_session_id);
         let mut attacker = app.browser();
         attacker.set_session_id(&old_session_id);
@@ -126,7 +126,7 @@ on_each_store! {
                 assert_no_leak(&account, &data, &context);
                 checked += 1;
                 let sign_in_page = browser.get("/sign-in").await;
-                if sign_in_page.status != 200 || sign_in_page.texts("h1") != ["Confirm your second factor"] {
+                if sign_in_page.status != 200 || sign_in_page.texts("h1") != ["Confirm with a second method"] {
                     restarts += 1;
                     app.advance(1000);
                     browser = pending_sign_in(&app, ADA).await;
@@ -162,7 +162,7 @@ on_each_store! {
         app.advance(569);
         assert!(browser.get("/sign-in").await.has_form(forms::TOTP));
         let code = owner.next_code(&app);
-        browser.get("/sign-in").await.page(200, "Confirm your second factor");
+        browser.get("/sign-in").await.page(200, "Confirm with a second method");
         app.advance(1);
         assert!(!browser.get("/sign-in").await.has_form(forms::TOTP));
         let expired = browser.post_form(forms::TOTP, &[("code", &code)]).await;
@@ -178,7 +178,7 @@ on_each_store! {
         // The attacker controls the victim's mailbox and has enrolled TOTP in an anonymous session.
         let mut attacker = visitor(&app).await;
         let phone = enrol_totp(&app, &mut attacker).await;
-        crate::http::accounts::pass_email_step(&app, &mut attacker, ADA).await.page(200, "Confirm your second factor");
+        crate::http::accounts::pass_email_step(&app, &mut attacker, ADA).await.page(200, "Confirm with a second method");
         app.advance(30);
         let code = phone.code_at(app.unix_time());
         let rejected = attacker.post_form(forms::TOTP, &[("code", &code)]).await;

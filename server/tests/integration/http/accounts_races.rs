@@ -107,7 +107,7 @@ async fn concurrent_posts_to_two_processes_create_one_session() {
         let mut first_browser = app.browser();
         let mut second_browser = app.browser_at(second);
         for browser in [&mut first_browser, &mut second_browser] {
-            pass_email_step(&app, browser, ADA).await.page(200, "Confirm your second factor");
+            pass_email_step(&app, browser, ADA).await.page(200, "Confirm with a second method");
         }
         let code = if form == forms::TOTP { owner.next_code(&app) } else { codes[0].clone() };
         single_winner(post_concurrently(&[first_browser, second_browser], form, &code).await).await;

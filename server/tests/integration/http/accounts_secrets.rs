@@ -97,7 +97,7 @@ on_each_store! {
         let mut browser = pending_sign_in(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await;
-        page.page(200, "Confirm your second factor");
+        page.page(200, "Confirm with a second method");
         assert!(page.flash_message().is_some() && !page.body.contains(&old[0]), "{}", page.text());
         let input = format!(" {} ", codes[9].to_uppercase().replace('-', " "));
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &input)]).await;
@@ -253,7 +253,7 @@ on_each_store! {
             }
             mail.wait_for(emails.len() + 1).await;
         };
-        pending_browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm your second factor");
+        pending_browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Confirm with a second method");
         let page = pending_browser.open("/sign-in?with=recovery").await;
         pending_browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await.page(200, "Lost a phone or key?");
         secrets.push(pending_browser.session_id().to_owned());

@@ -102,6 +102,8 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerp
     page.page(200, "Lost a phone or key?");
     assert!(page.texts("#add").concat().contains("has to approve it"), "{}", page.text());
     assert!(page.attributes(REMOVE_LINKS, "href").is_empty());
+    let page = browser.open("/account/add").await;
+    assert!(page.text().contains("it must also be approved"), "{}", page.text());
 
     add_key(&mut browser, &mut Authenticator::new(2)).await;
     let page = browser.open(LOST).await;
@@ -119,7 +121,7 @@ async fn steps_for_a_lost_phone_return_to_the_guide() {
     let app_id = factor_id(&mut owner.browser, "totp").await;
     let codes = new_recovery_codes(&mut owner.browser).await;
     let (mut browser, page) = sign_in_with_recovery_code(&app, &codes[0]).await;
-    assert!(page.text().contains("Add the new one first."), "{}", page.text());
+    assert!(page.text().contains("add another one first."), "{}", page.text());
 
     let page = browser.submit(&page, forms::SIGN_OUT_DEVICE, &[]).await;
     assert_eq!(page.path, LOST);

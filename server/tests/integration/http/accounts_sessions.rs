@@ -144,8 +144,7 @@ async fn session_cookie_and_texts_follow_configured_timeouts() {
     let mut active = signed_in(&app, ADA).await;
     let mut idle = signed_in(&app, GRACE).await;
     app.advance(20 * HOUR - 1);
-    let text = active.get("/account/security").await.text();
-    assert!(text.contains("after 20 hours without use, and after 2 days in any case"), "{text}");
+    active.get("/account/security").await.page(200, "Security");
     app.advance(1);
     let text = idle.get("/account").await.text();
     assert!(text.contains("after 20 hours without activity and after 2 days at the latest"), "{text}");

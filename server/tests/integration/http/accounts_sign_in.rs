@@ -26,7 +26,7 @@ on_each_store! {
         assert_eq!(verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.expect(200)["status"], true);
         ids.push(browser.session_id().to_owned());
         assert_eq!(level(&mut browser).await, 2);
-        wait_for_emails(&app, ADA, "A factor was added", 1).await;
+        wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
 
         let page = browser.open("/account").await;
         let signed_out = browser.submit(&page, forms::SIGN_OUT, &[]).await;
@@ -37,7 +37,7 @@ on_each_store! {
         assert_eq!(browser.get("/account").await.location().as_deref(), Some("/sign-in"));
 
         app.advance(30);
-        pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+        pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
         assert_ne!(browser.session_id(), ids[3], "the email step rotates the session id");
         ids.push(browser.session_id().to_owned());
         let page = browser.open("/sign-in").await;

@@ -56,7 +56,7 @@ on_each_store! {
         app.advance(STALE_SECS);
         let page = open_rename_page(&mut owner.browser).await;
         let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
-        let action = ["rename a factor", "Rename factor to “Blue telephone”"];
+        let action = ["rename a sign-in method", "Rename method to “Blue telephone”"];
         let page = step_up_to_confirmation(&app, &mut owner, rejected, forms::RENAME, action).await;
         assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
         owner.browser.open("/step-up").await.page(200, "Identity confirmed");
@@ -115,14 +115,14 @@ on_each_store! {
         let page = owner.browser.open("/account/security").await;
         let handle = page.attribute("input[name='device']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
-        let remove = ["remove a factor", "Remove “Authenticator app”"];
+        let remove = ["remove a sign-in method", "Remove “Authenticator app”"];
         for (page_path, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
             ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
             ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
             ("/account/security", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
             ("/account/profile", forms::EXPORT, vec![], ["export your data", "Export data"]),
-            ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Set up a hardware token"]),
+            ("/hotp", "/forms/hotp/begin", vec![], ["add a sign-in method", "Set up a hardware token"]),
             ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
         ] {
             app.advance(STALE_SECS);
@@ -180,7 +180,7 @@ on_each_store! {
         for input in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", input)]).await;
             page.page(200, "Confirm it’s you");
-            let intro_text = "You are about to rename a factor.";
+            let intro_text = "You are about to rename a sign-in method.";
             assert!(page.flash_message().is_some() && page.text().contains(intro_text), "{}", page.text());
         }
         let code = owner.next_code(&app);

@@ -9,7 +9,7 @@ use testkit::browser::TestResponse;
 
 use crate::http::accounts::{GRACE, signed_in};
 use crate::http::admin_console::{call, create_token, operator};
-use crate::http::gate;
+use crate::http::{gate, gate_app_passwords};
 
 /// A portal with a rules file, and an administrator's token.
 struct Api {
@@ -55,6 +55,18 @@ fn forge() -> Value {
 fn assert_names(response: &TestResponse, status: u16, code: &str, part: &str) {
     let problem = response.problem(status, code);
     assert!(problem["detail"].as_str().is_some_and(|detail| detail.contains(part)), "{part} is not in {problem}");
+}
+
+#[tokio::test]
+async fn security_page_names_the_application_of_an_app_password_or_else_its_host() {
+    let api = Api::open().await;
+    api.post("/applications", notes()).await.expect(201);
+    let mut grace = signed_in(&api.app, GRACE).await;
+    for host in ["notes.example.org", "wiki.example.org"] {
+        gate_app_passwords::create(&mut grace, host).await.page(200, "App password for Calendar");
+    }
+    let page = grace.open("/account/security").await;
+    assert_eq!(page.texts("#sessions .item-applications > span > span:last-child"), ["Notes", "wiki.example.org"]);
 }
 
 #[tokio::test]

@@ -32,7 +32,7 @@ async fn public_pages_and_not_me_link_work_in_any_session_state() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
         let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
-        let link = emailed_link(&app, ADA, "A factor was added").await;
+        let link = emailed_link(&app, ADA, "A sign-in method was added").await;
         let buttons = CodeForm::ALL.map(CodeForm::link);
         let pages = ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path));
         for path in pages.chain(buttons.iter().map(String::as_str)) {

@@ -222,7 +222,7 @@ async fn sign_in_shows_error_if_only_factor_has_unknown_kind() {
     app.restart_without_extra_factors().await;
     app.advance(31);
     let page = pending_sign_in(&app, ADA).await.open("/sign-in").await;
-    let unsupported = "You can’t use your second factor right now.";
+    let unsupported = "You can’t use your sign-in method right now.";
     assert!(page.flash_message().expect("a message").contains(unsupported), "{}", page.text());
     assert!(page.has_form(forms::SWITCH_EMAIL), "another address can be used");
 }

@@ -327,7 +327,7 @@ async fn anonymous_session_is_denied_by_forward_auth() {
     Owner::sign_up(&app, GRACE).await;
     app.advance(60);
     let mut browser = pending_sign_in(&app, GRACE).await;
-    browser.open(&portal_path(&redirect)).await.page(200, "Confirm your second factor");
+    browser.open(&portal_path(&redirect)).await.page(200, "Confirm with a second method");
     assert!(!browser.cookies.contains_key(GATE_COOKIE));
 }
 

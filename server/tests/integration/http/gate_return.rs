@@ -4,7 +4,7 @@ use postern_core::testing::Authenticator;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::http::accounts::{ADA, Owner, decline_passkey, forms, pass_email_step_on, signed_in};
+use crate::http::accounts::{ADA, Owner, decline_passkey, forms, new_recovery_codes, pass_email_step_on, signed_in};
 use crate::http::accounts_step_up::add_key;
 use crate::http::gate::{
     FAMILIES, ProxyFamily, assert_allowed, assert_returns_to, auth_request, navigate, open, portal_path, send,
@@ -73,6 +73,28 @@ async fn return_address_survives_errors_and_choice_of_factor() {
     let page = click(&mut browser, &page, "a[href*='with=totp']").await;
     let page = browser.submit(&page, forms::TOTP, &[("code", "1")]).await;
     assert_returns_to(&browser.submit(&page, forms::TOTP, &[("code", &owner.next_code(&app))]).await, WIKI);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn steps_for_a_lost_device_end_in_the_application() {
+    const GUIDE: &str = "Lost a phone or key?";
+    let (app, _rules) = open(Backend::Embedded, &[]).await;
+    let mut owner = Owner::sign_up(&app, ADA).await;
+    let codes = new_recovery_codes(&mut owner.browser).await;
+    let mut browser = app.browser();
+    let page = open_tab(&app, &mut browser, WIKI).await;
+    let page = pass_email_step_on(&app, &mut browser, &page, ADA).await;
+    let page = click(&mut browser, &page, "a[href*='with=recovery']").await;
+    let page = browser.submit(&page, forms::RECOVERY, &[("code", &codes[0])]).await;
+    page.page(200, GUIDE);
+
+    let page = browser.submit(&page, forms::SIGN_OUT_DEVICE, &[]).await;
+    page.page(200, GUIDE);
+    let page = click(&mut browser, &page, "#add a[href^='/account/add']").await;
+    page.page(200, "Add a sign-in method");
+    let page = click(&mut browser, &page, "main a[href^='/account/lost']").await;
+    page.page(200, GUIDE);
+    assert_returns_to(&click(&mut browser, &page, "main .actions a").await, WIKI);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -188,7 +210,7 @@ async fn form_with_stricter_rule_than_its_page_leads_to_step_up() {
     app.advance(601);
     let page = post_form(&app, &owner.browser, "/settings", WIKI, "same-origin").await;
     page.page(401, "Your form was not sent");
-    assert!(page.text().contains("confirm a factor") && page.text().contains(ADA), "{}", page.text());
+    assert!(page.text().contains("confirm it’s you") && page.text().contains(ADA), "{}", page.text());
     let step_up = click(&mut owner.browser, &page, "main > a").await;
     post_form(&app, &owner.browser, "/settings", WIKI, "same-origin").await.page(401, "Your form was not sent");
     let code = owner.next_code(&app);

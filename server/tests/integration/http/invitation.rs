@@ -86,7 +86,7 @@ async fn invitation_first_method_and_recovery_codes_take_two_emails() {
     app.advance(1);
     ada.post_form(forms::EXPORT, &[]).await;
     wait_for_emails(&app, ADA, "exported", 1).await;
-    wait_for_emails(&app, ADA, "A factor was added", 1).await;
+    wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
     let subjects: Vec<_> = app.mail.received().into_iter().map(|email| email.subject).collect();
     assert_eq!(subjects.len(), 3, "{subjects:?}");
 }

@@ -48,7 +48,7 @@ on_each_store! {
     }
 
     async fn sign_in_page_accepts_registered_passkey_and_rejects_unknown_passkey(backend: Backend) {
-        let app = TestApp::open(backend).await;
+        let app = TestApp::with(backend, &[("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
         let mut owner = Owner::sign_up(&app, ADA).await;
         let mut key = Authenticator::new(1);
         let page = owner.browser.open("/account/security").await;
@@ -65,6 +65,7 @@ on_each_store! {
         let response = get_assertion(&mut browser, &mut unknown.clone()).await.to_string();
         let rejected = browser.submit(&page, FORM, &[("answer", &response)]).await;
         assert!(rejected.text().contains("No account has this passkey."), "{}", rejected.text());
+        assert!(rejected.text().contains("keep it and contact it@example.org."), "{}", rejected.text());
         assert!(rejected.texts(REMOVED_PASSKEY).is_empty());
         let rejected = browser.submit(&rejected, FORM, &[("answer", "")]).await;
         assert!(rejected.flash_message().is_some() && rejected.texts(REMOVED_PASSKEY).is_empty());
@@ -93,7 +94,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let owner = Owner::sign_up(&app, ADA).await;
         let mut browser = app.browser();
-        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
         let page = browser.open("/sign-in").await;
         let mut fields = page.form(forms::TOTP);
         fields.retain(|(name, _)| name != "code");
@@ -116,7 +117,7 @@ on_each_store! {
         assert!(account.text().contains("Trust ended.") && !account.text().contains("Stop trusting"));
         browser.submit(&account, forms::SIGN_OUT, &[]).await;
         app.advance(721);
-        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm with a second method");
     }
 }
 

@@ -99,7 +99,7 @@ on_each_store! {
         let email = crate::http::accounts::factor_id(&mut owner.browser, "email").await;
         let renamed = owner.browser.post_form(forms::RENAME, &[("factor", &email), ("name", "eve@example.org")]).await;
         let page = owner.browser.follow(renamed).await;
-        assert!(page.flash_message().expect("a message").contains("You can’t rename this factor."), "{:?}", page.flash_message());
+        assert!(page.flash_message().expect("a message").contains("You can’t rename this method."), "{:?}", page.flash_message());
         let names: Vec<Value> = factors(&mut owner.browser).await.iter().map(|factor| factor["name"].clone()).collect();
         assert!(names.contains(&json!(ADA)), "{names:?}");
     }

@@ -295,3 +295,12 @@ async fn pages_without_session_do_not_show_account_link() {
         assert!(links.contains(&"/vault".to_owned()) && !links.contains(&"/sign-in".to_owned()), "{path}: {links:?}");
     }
 }
+
+#[tokio::test]
+async fn refusal_of_too_many_custodians_names_the_support_contact() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_SUPPORT_CONTACT", "it@example.org")]).await;
+    let mut browser = app.browser();
+    let page = browser.get("/quorum").await;
+    let refused = browser.post(&page, "/quorum", &[("key", URI), ("size", "33"), ("threshold", "2")]).await;
+    assert!(refused.text().contains("ask it@example.org to raise the limit"), "{}", refused.text());
+}

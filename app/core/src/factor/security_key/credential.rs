@@ -73,34 +73,22 @@ impl State {
         write(self)
     }
 
+    /// Returns the state of a security key, or `None` for other factor kinds and corrupt state.
+    pub fn of(factor: &FactorRecord) -> Option<Self> {
+        if factor.kind == KIND { Self::read(&factor.state).ok() } else { None }
+    }
+
     /// Returns the name of the passkey provider, such as `1Password`, if the AAGUID is a known one. Without a verified
     /// attestation any authenticator can claim any AAGUID, so the name must not decide anything.
     pub const fn provider(&self) -> Option<&'static str> {
         provider::name(self.aaguid)
     }
 
-    /// Infers the authenticator's form factor from its transports.
-    pub fn form(&self) -> KeyForm {
+    /// Returns whether the transports suggest a USB or NFC security key, rather than a computer or a phone.
+    pub fn is_hardware_key(&self) -> bool {
         let has = |name: &str| self.transports.iter().any(|transport| transport == name);
-        if has("internal") && !has("usb") {
-            KeyForm::BuiltIn
-        } else if has("hybrid") && !has("usb") {
-            KeyForm::Phone
-        } else {
-            KeyForm::Token
-        }
+        has("usb") || !(has("internal") || has("hybrid"))
     }
-}
-
-/// An authenticator's form factor.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum KeyForm {
-    /// A roaming authenticator, such as a USB or NFC security key.
-    Token,
-    /// A platform authenticator.
-    BuiltIn,
-    /// A phone connected over the hybrid transport.
-    Phone,
 }
 
 /// Returns the user's security keys, excluding suspended ones.
@@ -122,7 +110,7 @@ pub fn all_credentials(user: &User) -> Result<Vec<State>, Unreadable> {
 /// Returns a security key's fingerprint, such as `1A2B-3C4D-5E6F-7A8B-9C0D`: the first 80 bits of the SHA-256 of its
 /// public key and credential ID. Returns `None` for other factor kinds and corrupt state.
 pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
-    let key = (factor.kind == KIND).then(|| State::read(&factor.state))?.ok()?;
+    let key = State::of(factor)?;
     let hash = Sha256::new_with_prefix(key.public_key).chain_update(key.credential_id).finalize();
     Some(hash[..10].chunks(2).map(|group| HEXUPPER.encode(group)).collect::<Vec<_>>().join("-"))
 }

@@ -125,15 +125,16 @@ fn relying_party_id_is_the_host_of_the_origin() {
 }
 
 #[test]
-fn form_factor_is_inferred_from_transports() {
-    let form = |transports: &[&str]| {
-        State { transports: transports.iter().map(|name| (*name).to_owned()).collect(), ..key(0) }.form()
+fn hardware_key_is_inferred_from_transports() {
+    let is_hardware_key = |transports: &[&str]| {
+        State { transports: transports.iter().map(|name| (*name).to_owned()).collect(), ..key(0) }.is_hardware_key()
     };
-    assert_eq!(form(&["internal"]), KeyForm::BuiltIn);
-    assert_eq!(form(&["hybrid", "internal"]), KeyForm::BuiltIn);
-    assert_eq!(form(&["hybrid"]), KeyForm::Phone);
-    assert_eq!(form(&["usb", "nfc"]), KeyForm::Token);
-    assert_eq!(form(&[]), KeyForm::Token);
+    assert!(!is_hardware_key(&["internal"]));
+    assert!(!is_hardware_key(&["hybrid", "internal"]));
+    assert!(!is_hardware_key(&["hybrid"]));
+    assert!(is_hardware_key(&["usb", "nfc"]));
+    assert!(is_hardware_key(&["hybrid", "usb"]));
+    assert!(is_hardware_key(&[]));
 }
 
 #[test]

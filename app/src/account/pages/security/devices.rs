@@ -1,14 +1,14 @@
 //! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
 
 use postern_core::model::{AdminToken, AppPassword, BrowserName, DeviceHandle, Timestamp, TrustedBrowser};
-use postern_core::rules::session_timeouts::SessionTimeouts;
 
 use super::PAGE;
 use crate::account::pages::flash::AccountOutcome;
 use crate::account::pages::items::{ItemLabel, Topic, badge, embed_date, embed_time, positive_badge};
 use crate::account::pages::method::last_used;
 use crate::account::service::Accounts;
-use crate::i18n::{SLOT, browser_name, time};
+use crate::gate::Gate;
+use crate::i18n::{SLOT, browser_name};
 use crate::oidc::Device;
 use crate::ui::prelude::*;
 
@@ -71,16 +71,29 @@ async fn summarize_remove_app_password(form: RemoveAppPassword) -> UiResult<Acti
 pub struct Access {
     pub current: Option<DeviceHandle>,
     pub devices: Vec<Device>,
-    pub timeouts: SessionTimeouts,
     pub trusted: Vec<TrustedBrowser>,
-    pub app_passwords: Vec<AppPassword>,
+    pub app_passwords: Vec<ListedAppPassword>,
     /// Whether there are applications that an app password could open.
     pub offers_app_passwords: bool,
 }
 
+/// An app password with the names of its applications.
+pub struct ListedAppPassword {
+    pub password: AppPassword,
+    pub applications: Vec<String>,
+}
+
+pub fn list_app_passwords(passwords: &[AppPassword]) -> Vec<ListedAppPassword> {
+    let gate = expect_context::<Gate>();
+    passwords
+        .iter()
+        .map(|it| ListedAppPassword { password: it.clone(), applications: gate.application_names(it) })
+        .collect()
+}
+
 #[component]
 pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
-    let Access { current, mut devices, timeouts, mut trusted, app_passwords, offers_app_passwords } = access;
+    let Access { current, mut devices, mut trusted, app_passwords, offers_app_passwords } = access;
     let revoke_all = (trusted.len() > 1).then(|| {
         view! { <ButtonForm action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
@@ -96,10 +109,8 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     }
     rows.extend(trusted.iter().map(|browser| trusted_row(browser, now)));
     rows.extend(app_passwords.into_iter().map(|password| app_password_row(password, now)));
-    let idle = time::timeout(timeouts.idle);
-    let lifetime = time::timeout(timeouts.max_lifetime);
     view! {
-        <Topic id="sessions" title=t!("account-sessions") text=t!("account-sessions-text", idle = idle, lifetime = lifetime)>
+        <Topic id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>
             <ul class="items">{rows}</ul>
             <div class="topic-actions">
                 {create}
@@ -159,7 +170,7 @@ fn revoke_trust_form(trusted: &TrustedBrowser) -> AnyView {
         .into_any()
 }
 
-pub fn app_password_row(password: AppPassword, now: Timestamp) -> AnyView {
+pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppPassword, now: Timestamp) -> AnyView {
     let mut facts = vec![last_used(password.last_use.as_ref().map(|last| last.at), now)];
     facts.extend(password.last_use.map(|last| last.network.into_any()));
     facts.extend(password.expires_at.map(|at| {
@@ -171,7 +182,6 @@ pub fn app_password_row(password: AppPassword, now: Timestamp) -> AnyView {
         embed_date(&text, at)
     }));
     let badges = vec![badge(t!("app-password-password"))];
-    let applications = password.levels.into_keys().collect();
     let hidden = vec![(field!(RemoveAppPassword.app_password), password.id.to_string())];
     let described = t!("app-password-remove-label", name = &password.name);
     let label = t!("app-password-remove");

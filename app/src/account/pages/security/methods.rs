@@ -6,6 +6,7 @@ use crate::account::pages::items::{ItemLabel, Topic, badge, embed_time};
 use crate::account::pages::method::Method;
 use crate::account::service::Accounts;
 use crate::factors::webauthn::{CeremonyForm, SecurityKeys};
+use crate::hardware_tokens::confirmation_url;
 use crate::i18n::{SLOT, support_contact};
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
@@ -195,10 +196,7 @@ fn approval_form(key: &Method, refused_value: Option<String>) -> AnyView {
 }
 
 fn assigned_token(serial: &str) -> AnyView {
-    let url = returning_to(Page::ConfirmToken, PAGE);
-    let separator = if url.contains('?') { '&' } else { '?' };
-    let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", serial).finish();
-    let href = format!("{url}{separator}{query}");
+    let href = returning_to(confirmation_url(serial), PAGE);
     let label = t!("hardware-token-set-up", serial = serial);
     let facts = vec![t!("notification-token-assigned").into_any()];
     view! {

@@ -3,7 +3,7 @@
 pub(super) mod devices;
 mod methods;
 
-use self::devices::{Access, AdminTokens, Devices};
+use self::devices::{Access, AdminTokens, Devices, list_app_passwords};
 use self::methods::{Methods, SuspendedMethods};
 use super::flash::flash_note;
 use super::items::{ItemLabel, Topic, embed_date};
@@ -19,7 +19,7 @@ use crate::ui::prelude::*;
 use crate::users::SessionState;
 use postern_core::assurance;
 use postern_core::factor::{is_second_factor, recovery_codes, security_key};
-use postern_core::model::{AdminToken, Refusal, Timestamp};
+use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
 
 const PAGE: Page = Page::Security;
 
@@ -125,9 +125,8 @@ async fn load_page() -> UiResult {
         access: Access {
             current: state.device(),
             devices: accounts.devices(&state).await?,
-            timeouts: state.timeouts,
             trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
-            app_passwords: account.app_passwords.clone(),
+            app_passwords: list_app_passwords(&account.app_passwords),
             offers_app_passwords: expect_context::<Gate>().has_applications(),
         },
         admin_tokens: assurance::valid_admin_tokens(state.user(), state.now).cloned().collect(),
@@ -152,7 +151,7 @@ pub(super) fn SecurityPage(security: Security, now: Timestamp) -> impl IntoView 
         note.map(|note| view! { <Note note /> }.into_any())
     };
     let has_method = !methods.is_empty();
-    let is_strongest = security.level == 3;
+    let is_strongest = security.level == FactorStrength::Key.level();
     view! {
         <SingleColumn class="wide topics">
             <div class="topics-head">
