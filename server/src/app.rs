@@ -22,7 +22,7 @@ use postern_app::session::Sessions;
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Entropy};
+use postern_core::port::{Clock, Entropy, Store};
 use postern_core::seal::MasterBytes;
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
@@ -262,6 +262,11 @@ impl App {
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
         Ok(())
+    }
+
+    /// Returns the store that the portal has opened.
+    pub fn store(&self) -> Arc<dyn Store> {
+        self.store.store()
     }
 
     /// Returns the token that stops [`Self::run`].

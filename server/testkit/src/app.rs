@@ -10,7 +10,7 @@ use postern::config::ConnectionLimits;
 use postern::config::{Config, ConfigSources};
 use postern_app::Services;
 use postern_app::factors::FactorModule;
-use postern_core::port::Clock as _;
+use postern_core::port::{Clock as _, Key, LoadedRecord, Store};
 use postern_core::testing::ManualClock;
 use tempfile::TempDir;
 use tokio::net::{TcpListener, TcpStream};
@@ -93,6 +93,7 @@ pub struct TestApp {
 struct Running {
     router: Arc<Router>,
     services: Arc<Services>,
+    store: Arc<dyn Store>,
     stop: CancellationToken,
     task: JoinHandle<()>,
 }
@@ -208,8 +209,9 @@ impl TestApp {
         let stop = app.shutdown_token();
         let router = Arc::new(app.router.clone());
         let services = Arc::clone(&app.services);
+        let store = app.store();
         let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
-        self.running.push(Running { router, services, stop, task });
+        self.running.push(Running { router, services, store, stop, task });
         address
     }
 
@@ -270,6 +272,11 @@ impl TestApp {
             Backend::Redis(server) => server,
             Backend::Embedded => panic!("this portal uses the embedded store"),
         }
+    }
+
+    /// Loads an encrypted record through the first instance.
+    pub async fn load_record(&self, key: &Key) -> Option<LoadedRecord> {
+        self.running[0].store.load(key, self.clock.now()).await.expect("the store responds")
     }
 
     /// Returns the store's raw contents, for checking that they contain no plaintext secrets.

@@ -73,9 +73,8 @@ fn entry(text: &str) -> Value {
 
 /// Waits until the record of the last recount differs from `previous`, and returns it.
 pub async fn wait_for_recount(app: &TestApp, previous: Option<LoadedRecord>) -> Option<LoadedRecord> {
-    let backend = &app.services().backend;
     let key = Key::new("vaults", "counted-at");
-    let last_recount = async || backend.store.load(&key, backend.now()).await.expect("the store responds");
+    let last_recount = async || app.load_record(&key).await;
     wait::until("the quota is recounted", async || last_recount().await != previous).await;
     last_recount().await
 }
