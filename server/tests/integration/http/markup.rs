@@ -27,7 +27,11 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 18] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 22] = [
+    ("/forms/account/add", &["answer"]),
+    ("/forms/account/add/passkey", &["answer"]),
+    ("/forms/account/add/soon", &["answer"]),
+    ("/forms/account/hotp/resync", &["code", "next_code"]),
     ("/forms/account/fingerprint", &["answer"]),
     ("/forms/account/passkey", &["answer"]),
     ("/forms/account/app-password", &["name", "host", "lifetime"]),
@@ -66,7 +70,9 @@ const ADMIN_FORMS: [(&str, &[&str]); 12] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 20] = [
+const BUTTON_ONLY_FORMS: [&str; 22] = [
+    "/forms/account/totp/begin",
+    "/forms/account/hotp/begin",
     "/forms/admin/applications/remove-previous-secret",
     "/forms/oidc/continue",
     "/forms/oidc/switch-account",
@@ -263,7 +269,18 @@ on_each_store! {
         for path in ["/account", "/account/security", "/account/profile", "/account/address", "/account/delete", "/account/sessions"] {
             crawler.page(&mut owner.browser, path).await;
         }
-        crawler.page(&mut owner.browser, &format!("/account/rename?factor={id}")).await;
+        for (kind, path) in [("totp", "/account/add/app"), ("hotp", "/account/add/token")] {
+            owner.browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
+            crawler.page(&mut owner.browser, path).await;
+        }
+        let rename = format!("/account/rename?factor={id}");
+        crawler.page(&mut owner.browser, &rename).await;
+        // A saved name leads to another page, so the crawler does not see it in its field.
+        let name = "\"'><b id=planted>";
+        owner.browser.post_form("/forms/account/rename", &[("factor", &id), ("name", name)]).await;
+        let renamed = owner.browser.open(&rename).await;
+        assert_no_live_markup(&renamed, "the factor's name");
+        assert_eq!(renamed.attribute("input[name=name]", "value").as_deref(), Some(name));
         crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
         let page = owner.browser.open("/account/address").await;
         owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", "ada@new.example.org")]).await;
@@ -294,7 +311,7 @@ on_each_store! {
         assert!(uncovered.is_empty(), "forms that the walk does not fill in: {uncovered:?}");
         for field in [
             "/quorum key", "/quorum names", "/quorum ages", "/quorum/ask share", "/forms/sign-in/send address",
-            "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/rename name",
+            "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/name display_name",
             "/forms/admin/applications/register redirect_uris", "/forms/admin/applications/change who",
         ] {
             assert!(crawler.echoed_fields.contains(field), "{field} was not given back: {:?}", crawler.echoed_fields);
