@@ -10,7 +10,9 @@ use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, factor_id, forms, pending_sign_in, request_sign_in_code, signed_in};
+use crate::http::accounts::{
+    ADA, GRACE, Owner, factor_id, forms, open_rename_page, pending_sign_in, request_sign_in_code, signed_in,
+};
 use crate::http::admin_console::{operator, register_application};
 use crate::http::clients_page::{activate_new_key, verified_visitor};
 use crate::http::helpers::{begin_totp, enrol_totp, request_email_code, verify_address, visitor};
@@ -273,12 +275,11 @@ on_each_store! {
             owner.browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
             crawler.page(&mut owner.browser, path).await;
         }
-        let rename = format!("/account/rename?factor={id}");
-        crawler.page(&mut owner.browser, &rename).await;
+        crawler.page(&mut owner.browser, &format!("/account/rename?factor={id}")).await;
         // A saved name leads to another page, so the crawler does not see it in its field.
         let name = "\"'><b id=planted>";
         owner.browser.post_form("/forms/account/rename", &[("factor", &id), ("name", name)]).await;
-        let renamed = owner.browser.open(&rename).await;
+        let renamed = open_rename_page(&mut owner.browser).await;
         assert_no_live_markup(&renamed, "the factor's name");
         assert_eq!(renamed.attribute("input[name=name]", "value").as_deref(), Some(name));
         crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
