@@ -15,7 +15,7 @@ use flate2::write::GzEncoder;
 const EXCLUDED_ENTRIES: [&str; 3] = ["icons", "package.json", "tests"];
 
 /// The frames around a page. Each has its own stylesheet.
-const FRAMES: [&str; 3] = ["card", "site", "employee"];
+const FRAMES: [&str; 4] = ["card", "site", "employee", "console"];
 
 /// Maximum quality. Compared with 9, the build takes two seconds longer and the assets are 8% smaller.
 const BROTLI_QUALITY: i32 = 11;

@@ -162,6 +162,11 @@ fn otp_secret_appears_only_in_otpauth_uri_and_manual_entry_box() {
     }
 }
 
+/// Returns whether a form only loads a page of the console, as a search or a selection does.
+fn is_query(form: &str) -> bool {
+    attributes(form, " action=\"").first().is_some_and(|action| action.starts_with("/admin"))
+}
+
 #[test]
 fn every_form_but_filters_uses_post_and_has_submit_button() {
     for (name, html) in all_pages() {
@@ -170,7 +175,7 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
             let form = form.split("</form>").next().unwrap_or_default();
             let method = if name.starts_with("vault") {
                 "dialog"
-            } else if form.contains("class=\"filters\"") {
+            } else if is_query(form) {
                 "get"
             } else {
                 "post"
@@ -183,11 +188,7 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 28] = [
-    "/admin/account",
-    "/admin/accounts",
-    "/admin/application",
-    "/admin/audit",
+const REPEATABLE_FORMS: [&str; 26] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/export",
@@ -196,6 +197,8 @@ const REPEATABLE_FORMS: [&str; 28] = [
     "/forms/account/totp/begin",
     "/forms/admin/audit/verify",
     "/forms/admin/demo",
+    "/forms/admin/hide-checklist",
+    "/forms/admin/invitations/preview",
     "/forms/clients/another",
     "/forms/clients/options",
     "/forms/email-code/another",
@@ -219,7 +222,7 @@ fn non_repeatable_forms_have_submission_token() {
     let mut without_token = std::collections::BTreeSet::new();
     for (name, html) in all_pages().iter().filter(|(name, _)| !name.starts_with("vault")) {
         for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
-            if !form.contains("name=\"submission\"") {
+            if !is_query(form) && !form.contains("name=\"submission\"") {
                 let action = attributes(form, " action=\"").first().map(ToString::to_string);
                 without_token.insert(action.unwrap_or_else(|| panic!("{name}: {form}")));
             }
@@ -261,9 +264,10 @@ fn api_secret_appears_once_and_only_on_its_page() {
 }
 
 #[test]
-fn app_password_appears_once_and_only_on_its_page() {
+fn app_password_and_admin_token_appear_once_and_only_on_their_pages() {
     for (name, html) in all_pages() {
-        assert_eq!(count(&html, "postern_"), usize::from(name == "app-password-created"), "{name}");
+        let shows_one = ["app-password-created", "console-api-token-created"].contains(&name.as_str());
+        assert_eq!(count(&html, "postern_"), usize::from(shows_one), "{name}");
     }
 }
 

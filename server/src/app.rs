@@ -12,8 +12,9 @@ use axum::response::Response;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use postern_app::Services;
-use postern_app::admin::status_api::{AdminState, Operators, Process, StoreStatus};
+use postern_app::admin::status_api::{AdminState, BackupStatus, MailServer, Operators, Process, StoreStatus};
 use postern_app::admin::{AdminAuthenticator, AdminService};
+use postern_app::audit::StoreMemory;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{self, FactorModule};
 use postern_app::maintenance::{self, OpenError, StoreState};
@@ -22,7 +23,7 @@ use postern_app::session::Sessions;
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Entropy, Store};
+use postern_core::port::{Clock, Entropy, Mailer, Store};
 use postern_core::seal::MasterBytes;
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
@@ -30,12 +31,12 @@ use tokio::task::JoinSet;
 use tokio::time::sleep;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
-use crate::backup::BackupSchedule;
-use crate::config::{CertificateSource, Config, Mail};
+use crate::backup::{BackupSchedule, newest_backup};
+use crate::config::{BackupSettings, CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
-use crate::mail::{MailHealth, Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
+use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
 use crate::middleware::headers;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
@@ -152,7 +153,7 @@ impl App {
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
         let clock = Arc::clone(&platform.clock);
-        let emails = services.emails.clone();
+        let emails = Arc::clone(&services);
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
         let health = Health {
             store: Arc::new(StoreHealth::new(services.maintenance.clone()).with_shards_of(store.clone())),
@@ -160,7 +161,7 @@ impl App {
             draining: CancellationToken::new(),
         };
         let mut tasks = Tasks::default();
-        tasks.futures.push(queue.run(tasks.shutdown.clone()).boxed());
+        tasks.futures.push(queue.clone().run(tasks.shutdown.clone()).boxed());
         let listener = Listener {
             caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
@@ -171,7 +172,7 @@ impl App {
         let router = Router::new();
         let metrics_address = None;
         let mut app = Self { router, metrics_address, services, store, health, mail, listener, tasks };
-        app.set_up_routes(config, &platform);
+        app.set_up_routes(config, &platform, queue);
         app.set_up_store_tasks(config, &platform).await?;
         if let Some(address) = config.metrics_address {
             app.set_up_metrics(address, platform.logger).await?;
@@ -179,10 +180,11 @@ impl App {
         Ok(app)
     }
 
-    fn set_up_routes(&mut self, config: &Config, platform: &Platform) {
+    fn set_up_routes(&mut self, config: &Config, platform: &Platform, mail: Queue) {
         let process = Arc::new(RunningProcess {
+            backups: config.backup.clone(),
             store: self.store.clone(),
-            mail: Arc::clone(&self.health.mail),
+            mail,
             logger: platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log)),
         });
         let operators = self.set_up_status_api(config, platform, process.clone());
@@ -346,6 +348,7 @@ async fn open_services(
         is_demo: config.is_demo(),
         is_store_shared: store::is_shared(config),
         origin: config.public_origin.as_str().to_owned(),
+        listen_address: config.address,
         branding: config.branding.clone(),
         expected_store: store::read_marker(&config.data_dir)?,
         ..config.settings.clone()
@@ -408,8 +411,9 @@ async fn follow_log_filter(admin: AdminService, logger: Logger, mut since: Times
 
 /// Exposes the health of this process and its log filter to the console and the admin API.
 struct RunningProcess {
+    backups: Option<BackupSettings>,
     store: OpenStore,
-    mail: Arc<MailHealth>,
+    mail: Queue,
     logger: Logger,
 }
 
@@ -419,8 +423,27 @@ impl Process for RunningProcess {
         self.store.status().await
     }
 
-    fn is_mail_up(&self) -> bool {
-        self.mail.is_up()
+    async fn store_memory(&self) -> Option<StoreMemory> {
+        self.store.identity_memory().await.ok().flatten()
+    }
+
+    async fn backup_status(&self) -> Option<BackupStatus> {
+        let BackupSettings { dir, interval, .. } = self.backups.clone()?;
+        let newest = tokio::task::spawn_blocking(move || newest_backup(&dir)).await.ok().flatten();
+        Some(BackupStatus { interval, age: newest.map(|(_, age)| age) })
+    }
+
+    fn mail_failure(&self) -> Option<String> {
+        let state = self.mail.health().state();
+        if state.is_up() { None } else { state.last_failure.map(|(_, reason)| reason) }
+    }
+
+    fn mail_server(&self) -> Option<MailServer> {
+        self.mail.server()
+    }
+
+    fn mailer(&self) -> &dyn Mailer {
+        &self.mail
     }
 
     fn log_filter(&self) -> String {

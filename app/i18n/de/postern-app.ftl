@@ -159,6 +159,7 @@ date-month-short =
        *[12] Dez.
     }
 date-format = { $day }. { $month } { $year }
+date-without-year = { $day }. { $month }
 date-just-now = gerade eben
 date-minutes-ago =
     { $count ->
@@ -949,7 +950,6 @@ recovery-enrol-intro = Fügen Sie innerhalb von 10 Minuten eine Anmeldemethode h
 ## Account
 
 account-address = E-Mail-Adresse
-account-created = Konto angelegt
 account-factors = Anmeldemethoden
 account-factors-text = Halten Sie neben der E-Mail mindestens zwei bereit, falls Sie eine verlieren.
 account-no-factors = Wer Ihr Postfach lesen kann, kann sich anmelden. Eine weitere Methode verhindert das.
@@ -1109,6 +1109,7 @@ activity-confirmed = Identität bestätigt: { $name }
 activity-factor-added = { $name } hinzugefügt
 activity-factor-renamed = { $name } umbenannt
 activity-factor-removed = { $name } entfernt
+activity-factor-removed-by-operator = Anmeldemethode von einem Betreiber entfernt
 activity-key-cloned = { $name } abgelehnt: möglicherweise gibt es eine Kopie
 activity-key-synced = { $name } kann jetzt mit anderen Geräten synchronisiert werden
 activity-key-counter-unchanged = { $name } akzeptiert, aber der Signaturzähler ist nicht gestiegen
@@ -2022,6 +2023,14 @@ mail-invitation = Einladung zu { $portal }
     .subject = Sie sind eingeladen
     .keep-private = Leiten Sie diese E-Mail nicht weiter: Wer den Link öffnet, kann sich in Ihrem Namen anmelden.
     .unexpected = Haben Sie keine Einladung erwartet, ignorieren Sie diese E-Mail.
+mail-reminder-factor = Zweiten Faktor hinzufügen
+    .text = Die Verwaltung bittet Sie, Ihr Konto mit einem Passkey oder einer Authenticator-App zu schützen.
+    .needed = Sie brauchen einen Passkey oder eine Authenticator-App, um { $application } zu öffnen.
+    .needed-from = Ab dem { $date } brauchen Sie einen Passkey oder eine Authenticator-App, um { $application } zu öffnen.
+mail-reminder-passkey = Passkey hinzufügen
+    .text = Die Verwaltung bittet Sie, Ihrem Konto einen Passkey hinzuzufügen. Er ist schnell und schützt vor Phishing.
+    .needed = Sie brauchen einen Passkey, um { $application } zu öffnen.
+    .needed-from = Ab dem { $date } brauchen Sie einen Passkey, um { $application } zu öffnen.
 mail-restored = Prüfen Sie Ihr Konto
     .subject = Prüfen Sie Ihr Konto nach einer Wiederherstellung
     .text = Dieses Portal wurde aus einer Sicherung wiederhergestellt (Stand: { $as_of }). Spätere Änderungen können verloren gegangen sein.
@@ -2224,6 +2233,7 @@ import-not-a-token = Der Schlüssel liefert keine reinen TOTP- oder HOTP-Codes.
 import-serial-rounded = Eine Tabellenkalkulation hat die Seriennummer auf „{ $serial }“ gerundet. Importieren Sie die Originaldatei, ohne sie in einer Tabellenkalkulation zu speichern.
 import-settings-differ = Das Token ist mit anderem Typ, Algorithmus, anderer Stellenzahl oder Periode bekannt. Wenn es nie bestätigt wurde, nehmen Sie es zurück und importieren Sie es erneut.
 import-seed-in-use = Token { $serial } hat denselben Seed.
+import-seed-retired = Dieses Token wurde benutzt und dann gelöscht. Es kann nicht wieder importiert werden.
 import-serial-in-use = Ein Token mit dieser Seriennummer und einem anderen Seed wird oder wurde verwendet.
 import-more-problems = Weitere Probleme: { $count }
 
@@ -2231,11 +2241,7 @@ import-more-problems = Weitere Probleme: { $count }
 
 admin-title = Verwaltung
 admin-overview = Übersicht
-admin-accounts = Konten
-admin-invitations = Einladungen
-admin-hardware-tokens = Hardware-Tokens
 admin-audit = Audit-Protokoll
-admin-api-tokens = API-Tokens
 admin-no-access = Sie haben keinen Zugang zu dieser Seite
     .text = Sie brauchen eine Verwaltungsrolle, die das erlaubt. Ein Administrator kann sie vergeben.
 admin-key-needed = Ihre Rolle braucht einen bestätigten Sicherheitsschlüssel
@@ -2246,211 +2252,23 @@ admin-demo = Verwaltungskonsole ausprobieren
     .button = Als Demo-Administrator öffnen
 admin-done = Erledigt
 admin-refused = Das hat nicht funktioniert
-admin-changed = Das Konto wurde aktualisiert.
-admin-deleted = Das Konto wurde gelöscht.
-admin-next-page = Nächste Seite
-admin-copy = Kopieren
-admin-back = Zurück
-admin-any = Alle
-admin-search = Suchen
-admin-filter = Filtern
-admin-remove = Entfernen
-admin-revoke = Widerrufen
-admin-actions = Aktionen
-admin-person = Person
-admin-name = Name
-admin-address = E-Mail-Adresse
-admin-status = Status
 admin-role = Rolle
-admin-group = Gruppe
-admin-groups = Gruppen
-admin-factors = Faktoren
-admin-last-used = Zuletzt verwendet
-admin-valid-until = Gültig bis
-admin-expired = Abgelaufen
-admin-level = Stufe { $level }
 admin-account = Konto
-admin-account-hint = Eine E-Mail-Adresse, ein Benutzername oder eine ID.
-admin-application = Anwendung
 
-admin-sign-ins-heading = Anmeldungen in den letzten 30 Tagen
-admin-sign-ins = Anmeldungen
-admin-failures = Fehlversuche
-admin-day = Tag (UTC)
-admin-chart-scale = Höchster Balken: { $count }
-admin-chart-table = Als Tabelle anzeigen
-admin-coverage = Eingerichtete Faktoren
-admin-coverage-key = Sicherheitsschlüssel
-admin-coverage-code = Anderer zweiter Faktor
-admin-health = Systemzustand
-admin-health-store = Datenspeicher
-admin-health-mail = Mailserver
-admin-health-up = Funktioniert
-admin-health-down = Funktioniert nicht. Sehen Sie im Protokoll nach.
 
-admin-search-label = Name, Adresse oder ID
-admin-sort = Sortieren nach
-admin-total =
-    { $count ->
-        [one] { $count } Konto
-       *[other] { $count } Konten
-    }
-admin-sort-last-sign-in = Letzte Anmeldung
-admin-sort-newest = Neueste zuerst
-admin-status-active = Aktiv
-admin-status-invited = Eingeladen
-admin-status-disabled = Deaktiviert
-admin-status-not-enrolled = Kein zweiter Faktor
-admin-status-has-role = Hat eine Rolle
-admin-no-accounts = Keine Konten gefunden.
-admin-release = Reservierte Adresse freigeben
-admin-release-hint = Frühere Adressen bleiben reserviert, damit niemand ihren Zugang erbt. Geben Sie eine frei, kann damit ein neues Konto angelegt werden.
-admin-released = Die Adresse wurde freigegeben.
 
-admin-id = ID
-admin-former-addresses = Frühere Adressen
-admin-access = Zugang
-admin-no-applications = Das Gate schützt keine namentlich genannte Anwendung.
-admin-check-url = URL prüfen
-admin-check = Prüfen
-admin-unblock = Entsperren
-admin-no-factors = Das Konto hat keinen zweiten Faktor.
-admin-factor-suspended = Ausgesetzt
-admin-factor-not-approved = Nicht freigegeben
-admin-factor-not-confirmed = Nicht für die Rolle bestätigt
-admin-factor-confirmed = Für die Rolle bestätigt
-admin-factor-codes-left = Übrige Codes: { $count }
-admin-factor-provider = Laut eigener Angabe von { $provider }
-admin-token-waiting = Hardware-Token { $serial } ist zugewiesen, aber noch nicht bestätigt.
-admin-recovery-link = Link zur Wiederherstellung erstellen
-    .text = Mit dem Link und einem E-Mail-Code kann die Person neue Faktoren hinzufügen. Prüfen Sie zuerst ihre Identität.
-admin-recovery-link-label = Link zur Wiederherstellung
-admin-recovery-link-issued = Geben Sie diesen Link zur Wiederherstellung weiter
-    .text = Er funktioniert einmal, 24 Stunden lang, und wird nicht noch einmal angezeigt. Senden Sie ihn nicht an das Postfach des Kontos.
-admin-approve-key = Sicherheitsschlüssel freigeben
 admin-fingerprint = Fingerabdruck
-admin-fingerprint-hint = Bitten Sie die Person, ihn vorzulesen. Ihre Seite „Sicherheit“ zeigt ihn, sobald sie den Schlüssel hinzugefügt oder geprüft hat. Hat das Konto eine Rolle, wird der Schlüssel damit auch für sie bestätigt.
-admin-reset-factors = Alle Faktoren entfernen
-    .text = Das beendet auch alle Sitzungen und macht alle App-Passwörter ungültig. Die Person braucht danach einen Link zur Wiederherstellung.
-admin-browser = Browser
-admin-started = Begonnen
-admin-no-sessions = Das Konto hat keine aktive Sitzung.
-admin-end-sessions = Alle Sitzungen beenden
-    .and-tokens = Alle Sitzungen beenden und die API-Tokens widerrufen
-admin-no-groups = Das Konto gehört zu keiner Gruppe.
-admin-add-group = Zu einer Gruppe hinzufügen
-admin-remove-group = Aus einer Gruppe entfernen
-admin-manage = Konto verwalten
-admin-set-name = Namen ändern
-admin-set-address = E-Mail-Adresse ändern
-    .hint = Das beendet alle Sitzungen des Kontos und macht seine App-Passwörter ungültig.
 admin-grant-role = Rolle vergeben
     .hint = Die Rolle gilt nur mit einem bestätigten Schlüssel. Bitten Sie die Person, Ihnen seinen Fingerabdruck vorzulesen, jetzt oder später.
-admin-role-key = Fingerabdruck des Schlüssels für die Rolle (optional)
-admin-revoke-role = Rolle entziehen
-    .text = Die Person verliert den Zugang zur Verwaltungskonsole, und ihre API-Tokens funktionieren nicht mehr.
-admin-disable = Konto deaktivieren
-    .text = Sitzungen, Passkeys, App-Passwörter und API-Schlüssel funktionieren sofort nicht mehr. Das Konto und sein Verlauf bleiben erhalten. Mit seiner Adresse kann kein neues Konto angelegt werden.
-admin-enable = Konto aktivieren
-    .text = Die Person kann sich wieder anmelden, und ihre API-Schlüssel funktionieren wieder. Frühere Sitzungen und App-Passwörter bleiben ungültig.
-admin-delete = Konto löschen
-    .text = Sie können das nicht rückgängig machen. Die Ereignisse des Kontos bleiben im Audit-Protokoll. Scheidet jemand aus, deaktivieren Sie das Konto stattdessen.
-admin-all-events = Alle Ereignisse im Audit-Protokoll anzeigen
-admin-reason-none = Nichts hindert diese Person an der Anmeldung.
 admin-reason-disabled = Das Konto ist deaktiviert.
-admin-reason-invited = Diese Person hat sich noch nicht angemeldet. Ihre Einladung gilt bis { $time }.
-admin-reason-invitation-expired = Die Einladung ist abgelaufen oder wurde widerrufen. Laden Sie diese Person erneut ein.
-admin-reason-waits = Nach Fehlversuchen ist der Faktor { $factor } bis { $time } gesperrt.
-admin-reason-locked = Nach 50 Fehlversuchen ist der Faktor { $factor } gesperrt.
-admin-reason-recovery-link = Das Konto hat keinen nutzbaren zweiten Faktor. Erstellen Sie einen Link zur Wiederherstellung.
-admin-reason-suspended = Nach einer Meldung sind Faktoren ausgesetzt. Die Person prüft sie auf ihrer Seite „Sicherheit“.
-admin-reason-approved-key = Stufe 3 verlangt einen freigegebenen Sicherheitsschlüssel. Geben Sie einen frei, sobald die Person ihn hinzugefügt hat.
-admin-reason-email-limit = Es wurden zu viele E-Mail-Codes angefordert. Der nächste kann ab { $time } gesendet werden.
-admin-reason-longer-codes = Nach vielen falschen Versuchen haben E-Mail-Codes 8 Ziffern. Die Anmeldung funktioniert weiterhin.
-admin-reason-second-factor = Das Portal verlangt einen zweiten Faktor. Die Person muss nach der Anmeldung einen hinzufügen.
-admin-reason-no-recovery-codes = Alle Wiederherstellungscodes sind verbraucht.
 
-admin-invite-person = Person einladen
-admin-invite-file = Aus einer Datei einladen
-admin-name-optional = Name (optional)
-admin-user-name-optional = Benutzername (optional)
-admin-user-name-hint = Er lässt sich nach der ersten Anmeldung nicht mehr ändern. Standardmäßig wird er aus der E-Mail-Adresse gebildet.
-admin-groups-optional = Gruppen (optional)
-admin-groups-for-all = Gruppen für alle in der Datei (optional)
-admin-groups-hint = Trennen Sie Gruppen mit Kommas.
-admin-invitation-file = CSV-Datei
-    .hint = Die erste Zeile nennt die Spalten: „address“ und optional „name“, „username“, „groups“, „language“. Exporte aus Google Workspace und Microsoft Entra funktionieren auch.
-admin-send-invitation = Einladung senden
-admin-send-invitations = Einladungen senden
-admin-open-invitations = Offene Einladungen
-admin-no-invitations = Es gibt keine offenen Einladungen.
-admin-resend = Erneut senden
-admin-revoke-invitation = Einladung widerrufen
 admin-invited = Eine Einladung wurde an { $address } gesendet.
-admin-invitation-revoked = Die Einladung wurde widerrufen.
 admin-invitation-report = Eingeladen: { $invited }. Schon eingeladen: { $already_invited }. Schon mit Konto: { $have_account }. Inaktiv oder ohne Adresse: { $skipped }.
 
-admin-serial = Seriennummer
-admin-new-serial = Seriennummer des neuen Tokens
-admin-token-type = Art
-admin-token-assigned-to = Zugewiesen an
-admin-token-unconfirmed = Noch nicht bestätigt
-admin-no-hardware-tokens = Es gibt noch keine Hardware-Tokens.
-admin-assign-token = Hardware-Token zuweisen
-admin-assign-hint = Die Person bestätigt das Token mit zwei Codes. Hat es jemand anderes, wird es ihm entzogen.
-admin-assign = Token zuweisen
-admin-unassign = Zurücknehmen
-admin-token-assigned = Das Token wurde zugewiesen. Die Person fügt es jetzt als Anmeldemethode hinzu.
-admin-token-unassigned = Das Token wurde zurückgenommen und funktioniert für dieses Konto nicht mehr.
-admin-import-tokens = Schlüsseldatei importieren
-admin-key-file = PSKC- oder CSV-Datei
-    .hint = CSV-Spalten: „serial“, „seed“ (hexadezimal), „type“, „digits“, „period“, „counter“. Dateien aus Microsoft Entra, privacyIDEA und von Yubico funktionieren auch.
-admin-file-password = Passwort (optional)
-    .hint = Für eine verschlüsselte Datei: ihr Passwort oder ihr Transportschlüssel in Hexadezimalziffern.
-admin-import = Tokens importieren
 admin-token-report = Importiert: { $imported }. Schon bekannt: { $already_known }. Übersprungen: { $skipped }.
-admin-enter-token = Einzelnes Token eingeben
-admin-seed = Seed
-admin-seed-encoding = Kodierung des Seeds
-admin-hex = Hexadezimal
-admin-token-totp = Zeitbasiert (TOTP), { $seconds } Sekunden
-admin-token-hotp = Zählerbasiert (HOTP)
-admin-algorithm = Algorithmus
-admin-digits = Ziffern
-admin-add-token = Token hinzufügen
 
-admin-time = Zeit
 admin-action = Aktion
-admin-actor = Von
-admin-subject = Betrifft
-admin-details = Details
-admin-since = Erster Tag (UTC)
-admin-until = Letzter Tag (UTC)
-admin-event-count = { $count }-mal
-admin-event-token = mit dem API-Token „{ $name }“
-admin-no-events = Es gibt keine Ereignisse zum Anzeigen.
-admin-export-csv = Als CSV exportieren
-admin-export-json = Als JSON Lines exportieren
-admin-audit-verify = Protokoll prüfen
-admin-audit-intact = Das Audit-Protokoll ist unversehrt. Geprüfte Ereignisse: { $count }.
 
-admin-api-tokens-intro = Mit einem Token kann ein Programm die Verwaltungs-API in Ihrem Namen verwenden. Es darf nie mehr, als Ihre Rolle erlaubt.
-admin-api-tokens-demo = API-Tokens gehören zu einem Konto mit einer Rolle. Der Demo-Administrator hat kein Konto.
-admin-no-api-tokens = Sie haben keine API-Tokens.
-admin-new-api-token = Neues Token
-admin-create-api-token = Token erstellen
-admin-api-token = API-Token
-admin-api-token-created = Speichern Sie dieses API-Token
-    .text = Es wird nicht noch einmal angezeigt. Senden Sie es als Bearer-Token im Header Authorization.
-admin-api-token-revoked = Das Token wurde widerrufen.
-admin-scopes = Berechtigungen
-admin-lifetime = Gültigkeitsdauer
-admin-days = { $count } Tage
-admin-scope-read = Konten, Einladungen und Hardware-Tokens lesen
-admin-scope-support = Personen einladen, Konten entsperren, wiederherstellen, deaktivieren und aktivieren sowie Hardware-Tokens zuweisen
-admin-scope-manage = Benutzernamen wählen, Gruppen und Adressen ändern, Konten löschen und Hardware-Tokens importieren
-admin-scope-roles = Rollen entziehen und Konten mit einer Rolle ändern. Ein Token kann keine Rolle vergeben.
-admin-scope-audit = Audit-Protokoll lesen, exportieren und prüfen
 
 admin-refusal-forbidden = Dafür haben Sie keine Berechtigung.
 admin-refusal-key-not-confirmed = Für Ihre Rolle ist kein Sicherheitsschlüssel bestätigt.
@@ -2462,9 +2280,18 @@ admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwen
 admin-refusal-former-address = Derzeit hat kein Konto diese Adresse. Um das Konto zu ändern, das sie hatte, verwenden Sie seinen Benutzernamen oder seine aktuelle Adresse.
 admin-refusal-unknown-fingerprint = Kein Schlüssel dieses Kontos hat diesen Fingerabdruck. Lassen Sie ihn sich noch einmal vorlesen.
 admin-refusal-no-invitation = Für diese Adresse gibt es keine Einladung.
+admin-refusal-never-signed-in = Die Einladung wurde noch nicht angenommen.
+admin-refusal-no-reminder-needed = Diese Person hat bereits einen solchen Faktor.
 admin-refusal-administrators-invitation = Diese Einladung stammt von einem Administrator. Sie können sie erneut senden, aber nur ein Administrator kann sie ändern oder widerrufen.
 admin-refusal-no-hardware-token = Kein Hardware-Token hat diese Seriennummer.
+admin-refusal-choose-person = Wählen Sie eine Person.
+admin-refusal-no-admin-token = Sie haben kein solches API-Token. Vielleicht wurde es schon widerrufen.
+admin-refusal-not-token-assignee = Diese Person hat das Token nicht mehr.
+admin-refusal-token-assigned = Dieses Token ist jemandem zugewiesen. Nehmen Sie es zuerst zurück.
 admin-refusal-last-administrator = Das ist der letzte Administrator. Vergeben Sie die Rolle zuerst an eine andere Person und bestätigen Sie deren Schlüssel.
+admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
+admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
+admin-refusal-too-many-emails = Zu viele Einladungen oder Erinnerungen für dieses Postfach. Nächster Versuch: { $time }.
 admin-refusal-too-many = Ein Konto kann höchstens 32 Gruppen, 5 Hardware-Tokens und 10 API-Tokens haben.
 admin-refusal-invalid-file = Nichts wurde gespeichert. Beheben Sie diese Probleme und versuchen Sie es dann noch einmal:
 admin-refusal-audit-log = Das Audit-Protokoll wurde verändert oder beschädigt:
@@ -2526,80 +2353,1299 @@ application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, sie lä
 application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
 application-warning-opened-path = Eine frühere Regel macht { $path } für einige Methoden öffentlich. Nennen Sie speziellere Pfade zuerst.
 admin-applications = Anwendungen
-admin-applications-intro = Diese Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse Proxy.
-admin-applications-none = Es gibt noch keine Anwendung.
-admin-application-everybody = Jedes Konto
-admin-application-fresh-within = vor höchstens { $age } bestätigt
-admin-register-application = Anwendung registrieren
-admin-register = Registrieren
-admin-save-application = Einstellungen speichern
-admin-application-name-hint = Er wird bei der Anmeldung angezeigt.
-admin-redirect-uris = Weiterleitungs-URIs
-    .hint = Eine pro Zeile, genau so, wie die Anwendung sie sendet. Dort heißt sie möglicherweise Callback-URL.
-admin-client-kind = Art
-    .confidential = Server, mit Secret
-    .public = Browser-App oder native App, mit PKCE
-admin-minimum-level = Mindeststufe
-    .email = 1: E-Mail-Code
-    .code = 2: ein zweiter Faktor
-    .key = 3: ein Sicherheitsschlüssel oder Passkey
-admin-who = Gruppen und Personen (optional)
-    .hint = Ein Eintrag pro Zeile: group:staff, ada@example.org oder @example.org.
-admin-more-settings = Weitere Einstellungen
-admin-fresh = Höchstalter der Faktorbestätigung (optional)
-    .hint = Zum Beispiel 10m. Die Anwendung erhält dann keine Refresh-Tokens.
-admin-post-logout-uris = Weiterleitungs-URIs nach der Abmeldung (optional)
-    .hint = Wohin die Anwendung Personen nach der Abmeldung schicken darf, eine URI pro Zeile.
-admin-backchannel-uri = URI für Back-Channel-Logout (optional)
-    .hint = Hier wird die Anwendung benachrichtigt, wenn eine Sitzung endet oder ihren Zugang verliert.
-admin-start-url = Startseite (optional)
-    .hint = Das Ziel der Kachel dieser Anwendung. Ohne Angabe ist es der Host der ersten Weiterleitungs-URI.
-admin-signature = Signatur der ID-Tokens
-admin-application-values = Werte für die Anwendung
-    .secret = Geben Sie diese Werte in der Anwendung ein. Das Secret wird nicht noch einmal angezeigt.
-    .public = Geben Sie diese Werte in der Anwendung ein. Sie hat kein Secret und muss PKCE verwenden.
-admin-issuer = Aussteller (Issuer)
-admin-discovery-url = Discovery-URL
-admin-client-id = Client-ID
-admin-client-secret = Client-Secret
-admin-endpoints = Endpunkte, für Anwendungen ohne Discovery
-admin-application-open = Zu den Einstellungen der Anwendung
-admin-application-settings = Einstellungen
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
-admin-application-changed = Die Einstellungen wurden gespeichert.
-admin-application-removed = Die Anwendung wurde entfernt.
-admin-replace-secret = Secret ersetzen
-    .text = Das aktuelle Secret funktioniert, bis Sie es entfernen.
-admin-remove-previous-secret = Bisheriges Secret entfernen
-    .text = Es funktioniert sofort nicht mehr. Die Anwendung muss dann das neue verwenden.
-admin-previous-secret-removed = Das bisherige Secret wurde entfernt.
-admin-admits = Wer sich anmelden darf
-    .listed = Nur diese Gruppen und Personen
-admin-application-nobody = Niemand
-admin-hosts-or-uris = Hosts oder Weiterleitungs-URIs
-admin-last-request = Letzte Anfrage
-admin-application-by-command = Ändern Sie diese mit dem Befehl „postern apps update“ oder der Verwaltungs-API.
-admin-application-impact = Personen, die den Zugang verloren haben: { $lose }. Personen, die Zugang erhalten haben: { $gain }. Personen, die einen Faktor hinzufügen müssen: { $need }.
-admin-application-upcoming-level = Diese Stufe gilt ab { $time }. Bis dahin gilt Stufe { $level }. Wenn Sie eine andere wählen, gilt sie sofort.
 admin-group-created = Die Gruppe { $name } gab es nicht, sie wurde angelegt.
-admin-remove-application = Anwendung entfernen
-    .text = Niemand kann sich mehr bei ihr anmelden, und ihre Tokens funktionieren nicht mehr. Die Sitzungen in der Anwendung laufen weiter, bis diese sie beendet.
-admin-last-refusals = Letzte Ablehnungen
-admin-no-refusals = In den letzten 30 Tagen wurde keine Anfrage abgelehnt.
-admin-reason = Grund
-admin-preview-claims = Vorschau der Claims einer Person
-admin-preview-account = Adresse oder Benutzername
-admin-preview = Vorschau anzeigen
 admin-refusal-no-application = Diese Anwendung gibt es nicht.
 admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
 admin-refusal-gate-needs-https = Eine Anwendung hinter einem Proxy braucht wegen des Cookies einen public_origin mit https. Für die Entwicklung gibt es „postern dev-cert“.
 admin-refusal-no-secret = Diese Anwendung hat kein Secret.
 admin-refusal-previous-secret = Die Anwendung hat zwei Secrets. Entfernen Sie zuerst das bisherige.
 admin-refusal-application-changed = Nichts wurde gespeichert, weil die Anwendung geändert wurde, seit Sie diese Seite geöffnet haben. Dies sind ihre aktuellen Einstellungen.
+admin-refusal-changed-since-preview = Nichts wurde gespeichert, weil das Ergebnis vom angezeigten abweichen würde. Prüfen Sie es noch einmal.
 admin-refusal-no-previous-secret = Die Anwendung hat kein bisheriges Secret.
 admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder legen Sie die Gruppe zuerst an.
+admin-refusal-no-group-chosen = Wählen Sie eine Gruppe.
+admin-refusal-group-deleted = Diese Gruppe gibt es nicht mehr.
 admin-refusal-group-name = Die Gruppe { $name } gibt es bereits.
 admin-refusal-group-in-use = Anwendungen lassen diese Gruppe zu: { $applications }. Ändern Sie diese zuerst.
 admin-refusal-group-in-file = Eine Konfigurationsdatei nennt die Gruppe { $name }. Ändern Sie zuerst die Datei.
 admin-refusal-too-many-groups = Es kann höchstens { $count } Gruppen geben.
 admin-refusal-too-many-applications = Es können höchstens { $count } Anwendungen registriert werden.
+
+## Console: frame and components
+
+console-title = Verwaltung
+console-your-applications = Ihre Anwendungen
+console-leave = Verwaltung verlassen
+console-overview = Übersicht
+console-people = Personen
+console-groups = Gruppen
+console-applications = Anwendungen
+console-audit-log = Audit-Protokoll
+console-hardware-tokens = Hardware-Tokens
+console-api-tokens = API-Tokens
+console-settings = Einstellungen
+console-breadcrumb = Navigationspfad
+console-tabs = Abschnitte
+console-cancel = Abbrechen
+console-search = Suchen
+console-remove-filter = { $name }: Filter entfernen
+console-first-page = Erste Seite
+console-next = Weiter
+console-more = Mehr
+console-actions = Aktionen
+console-name = Name
+console-edit = Bearbeiten
+console-save = Speichern
+console-show-all = Alle anzeigen
+console-never = Nie
+console-copy = Kopieren: { $name }
+console-copied = Kopiert
+console-not-copied = Nicht kopiert. Markieren Sie den Text.
+console-level-email = E-Mail
+console-level-second-factor = Zweiter Faktor
+console-level-passkey = Passkey
+
+## Console: overview
+
+console-overview-add-application = Anwendung hinzufügen
+console-overview-show-people = Personen anzeigen
+console-to-overview = Zur Übersicht
+console-cannot-show = Diese Seite kann nicht angezeigt werden
+console-finish-setting-up = Einrichtung abschließen
+console-steps-done = { $done } von { $total } erledigt
+console-step-test-email = Test-E-Mail senden
+console-step-application = Eine Anwendung hinzufügen
+console-step-invite = Personen einladen
+console-step-administrator = Zweiten Administrator ernennen
+console-step-backups = Sicherungen planen
+    .hint = Um Sicherungen zu planen, setzen Sie backup.dir in der Konfiguration und starten Sie Postern neu.
+console-hide-checklist = Checkliste ausblenden
+console-checklist-hidden = Die Checkliste ist jetzt für alle Administratoren ausgeblendet.
+console-percent = { $percent } %
+console-figure-active = Aktive Personen
+    .invited =
+        { $count ->
+            [0] Keine offenen Einladungen
+            [one] { $number } weitere eingeladen
+           *[other] { $number } weitere eingeladen
+        }
+console-figure-passkey = Mit Passkey
+    .share =
+        { $count ->
+            [one] { $part } von { $number } Person
+           *[other] { $part } von { $number } Personen
+        }
+console-figure-sign-ins = Anmeldungen in { $count } Tagen
+console-figure-passkey-applications =
+    { $count ->
+        [0] Keine verlangt einen Passkey
+        [one] { $count } verlangt einen Passkey
+       *[other] { $count } verlangen einen Passkey
+    }
+console-sign-in-count =
+    { $count ->
+        [one] { $number } Anmeldung
+       *[other] { $number } Anmeldungen
+    }
+console-failed-attempts =
+    { $count ->
+        [one] { $number } Fehlversuch
+       *[other] { $number } Fehlversuche
+    }
+console-daily-sign-ins = Anmeldungen pro Tag
+console-last-days = Letzte { $count } Tage
+console-no-sign-ins = In dieser Zeit hat sich niemand angemeldet
+console-series-signed-in = Angemeldet
+console-series-failed = Fehlgeschlagen
+console-show-table = Als Tabelle
+console-show-chart = Als Diagramm
+console-day-utc = Tag (UTC)
+console-chart-summary = Säulendiagramm nach Tagen. Insgesamt: { $sign_ins }, { $failures }.
+console-enrolment = Anmeldemethoden
+    .note =
+        { $count ->
+            [one] Stärkste Methode von { $number } aktiven Person
+           *[other] Stärkste Methode von { $number } aktiven Personen
+        }
+    .nobody = Noch niemand ist aktiv
+    .passkey = Schützt vor Phishing
+    .second-factor = App oder Hardware-Token
+    .email = Kein zweiter Faktor
+console-health = Zustand
+console-health-up = In Betrieb
+console-health-down = Gestört
+console-health-on-day = am { $day }
+console-health-storage = Speicher
+console-health-email = E-Mail
+    .sent = Gesendet { $when }
+    .none = Keine seit 24 Stunden
+console-health-audit-log = { $percent } % des Limits
+console-health-backups = Sicherung
+    .made = Erstellt { $when }
+    .none = Noch keine
+    .unscheduled = Nicht geplant
+console-attention = Handlungsbedarf
+    .none = Es gibt nichts zu tun
+console-some-people =
+    { $count ->
+        [0] { $names }
+        [one] { $names } und { $number } weitere Person
+       *[other] { $names } und { $number } weitere
+    }
+console-problem-store = Der Speicher ist gestört
+    .text = Er ist vielleicht voll oder schreibgeschützt. Der Grund steht im Log des Servers.
+console-problem-mail = Der Mailserver ist gestört
+    .text = Anmeldecodes und Einladungen werden nicht gesendet.
+    .action = Mailserver prüfen
+console-problem-rejected =
+    { $count ->
+        [one] Eine Einladung wurde abgewiesen
+       *[other] { $number } Einladungen wurden abgewiesen
+    }
+    .correct = Adresse korrigieren
+    .reply = Antwort des Mailservers ansehen
+console-problem-not-enrolled =
+    { $count ->
+        [one] { $number } Person hat keinen zweiten Faktor
+       *[other] { $number } Personen haben keinen zweiten Faktor
+    }
+    .action = Erinnerung senden
+console-problem-administrator = Es gibt nur einen Administrator
+    .text = Geht der Passkey verloren, hilft nur die Kommandozeile.
+    .choose = Weiteren auswählen
+    .unconfirmed = Die Rolle von { $name } braucht einen bestätigten Schlüssel.
+    .confirm = Schlüssel bestätigen
+console-problem-backup = Es gibt noch keine Sicherung
+    .hours = Die letzte Sicherung ist { $count } Stunden alt
+    .days = Die letzte Sicherung ist { $count } Tage alt
+    .text = Suchen Sie im Log des Servers nach „backup failed“.
+console-problem-audit-log = Das Audit-Protokoll ist fast voll
+    .text = Am Limit werden die ältesten Ereignisse gelöscht. Erhöhen Sie audit.max_bytes, um mehr zu behalten.
+    .redis = Am Limit werden die ältesten Ereignisse gelöscht. Erhöhen Sie maxmemory in Redis, um mehr zu behalten.
+    .action = Ereignisse exportieren
+
+## Console: people
+
+console-people-search = Name oder E-Mail suchen
+console-people-export = Exportieren
+console-people-all = Alle
+console-people-status = Status
+    .active = Aktiv
+    .invited = Eingeladen
+    .disabled = Deaktiviert
+    .not-enrolled = Kein zweiter Faktor
+    .has-role = Hat eine Rolle
+    .rejected = Einladung abgewiesen
+console-people-group = Gruppe
+console-people-level = Stufe
+console-people-in-group = Gruppe: { $name }
+console-people-at-level = Stufe: { $name }
+console-people-sort = Nach Name
+    .address = Nach E-Mail
+    .status = Nach Status
+    .level = Nach Stufe
+    .last-sign-in = Nach letzter Anmeldung
+    .newest = Neueste zuerst
+console-people-email = E-Mail
+console-people-level-or-invitation = Stufe oder Einladung
+console-people-last-sign-in = Letzte Anmeldung
+console-people-valid-until = Gültig bis { $day }
+console-people-expired-on = Abgelaufen am { $day }
+console-people-invitation-revoked = Widerrufen
+console-people-total =
+    { $count ->
+        [one] { $count } Person
+       *[other] { $count } Personen
+    }
+console-people-range = { $first } bis { $last } von { $count } Personen
+console-people-none = Noch keine Personen
+    .text = Personen erscheinen hier, sobald sie eingeladen sind.
+console-people-no-match = Keine Treffer
+    .button = Alle anzeigen
+console-people-actions-for = Aktionen für { $name }
+console-people-open = Details anzeigen
+console-people-selection = Auswahl
+console-people-select = { $name } auswählen
+console-people-select-all = Alle { $count } auswählen
+console-people-selected = { $count } ausgewählt
+console-people-clear-selection = Auswahl aufheben
+console-bulk-add-group = Zu Gruppe hinzufügen
+    .question =
+        { $count ->
+            [one] { $count } Person zu { $group } hinzufügen?
+           *[other] { $count } Personen zu { $group } hinzufügen?
+        }
+    .question-any =
+        { $count ->
+            [one] { $count } Person zu einer Gruppe hinzufügen?
+           *[other] { $count } Personen zu einer Gruppe hinzufügen?
+        }
+    .text = Mitglieder erhalten Zugang zu den Anwendungen, die diese Gruppe zulassen.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde zu { $group } hinzugefügt.
+           *[other] { $count } Personen wurden zu { $group } hinzugefügt.
+        }
+    .result = Hinzugefügt
+console-bulk-remove-group = Aus Gruppe entfernen
+    .question =
+        { $count ->
+            [one] { $count } Person aus { $group } entfernen?
+           *[other] { $count } Personen aus { $group } entfernen?
+        }
+    .question-any =
+        { $count ->
+            [one] { $count } Person aus einer Gruppe entfernen?
+           *[other] { $count } Personen aus einer Gruppe entfernen?
+        }
+    .text = Der Zugang zu Anwendungen, der nur über diese Gruppe besteht, endet.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde aus { $group } entfernt.
+           *[other] { $count } Personen wurden aus { $group } entfernt.
+        }
+    .result = Entfernt
+console-bulk-resend = Einladung erneut senden
+    .question =
+        { $count ->
+            [one] Einladung erneut an { $count } Person senden?
+           *[other] Einladung erneut an { $count } Personen senden?
+        }
+    .text = Der neue Link gilt 7 Tage. Frühere Links werden ungültig.
+    .summary =
+        { $count ->
+            [one] Eine Einladung an { $count } Person ist unterwegs.
+           *[other] Eine Einladung an { $count } Personen ist unterwegs.
+        }
+    .result = Einladung unterwegs
+console-bulk-revoke = Einladung widerrufen
+    .question =
+        { $count ->
+            [one] Einladung von { $count } Person widerrufen?
+           *[other] Einladungen von { $count } Personen widerrufen?
+        }
+    .text = Die Gruppen werden entzogen. Eine Anmeldung ist erst nach einer neuen Einladung möglich.
+    .summary =
+        { $count ->
+            [one] Die Einladung von { $count } Person wurde widerrufen.
+           *[other] Die Einladungen von { $count } Personen wurden widerrufen.
+        }
+    .result = Widerrufen
+console-bulk-remind = Erinnerung senden
+    .question =
+        { $count ->
+            [one] { $count } Person an den zweiten Faktor erinnern?
+           *[other] { $count } Personen an den zweiten Faktor erinnern?
+        }
+    .text = Eine E-Mail bittet darum, einen Passkey oder eine Authenticator-App hinzuzufügen.
+    .summary =
+        { $count ->
+            [one] Eine Erinnerung an { $count } Person ist unterwegs.
+           *[other] Eine Erinnerung an { $count } Personen ist unterwegs.
+        }
+    .result = Erinnerung unterwegs
+console-bulk-disable = Deaktivieren
+    .question =
+        { $count ->
+            [one] { $count } Person deaktivieren?
+           *[other] { $count } Personen deaktivieren?
+        }
+    .text = Alle Sitzungen enden, eine Anmeldung ist nicht mehr möglich. App-Passwörter, Tokens und Einladungen werden ungültig. Methoden und Gruppen bleiben erhalten, sodass Sie die Konten wieder aktivieren können.
+    .summary =
+        { $count ->
+            [one] { $count } Person wurde deaktiviert.
+           *[other] { $count } Personen wurden deaktiviert.
+        }
+    .result = Deaktiviert
+console-bulk-choose-group = Gruppe wählen
+console-bulk-no-groups = Legen Sie zuerst eine Gruppe an
+console-bulk-affected = Betroffene Personen
+console-bulk-skipped =
+    { $count ->
+        [one] { $count } Person übersprungen
+       *[other] { $count } Personen übersprungen
+    }
+    .already-member = Bereits in der Gruppe.
+    .not-member = Nicht in der Gruppe.
+    .disabled = Das Konto ist deaktiviert.
+    .accepted = Hat die Einladung angenommen.
+    .revoked = Die Einladung wurde widerrufen.
+    .own-account = Das ist Ihr eigenes Konto.
+    .has-role = Hat eine Rolle, daher dürfen das nur Administratoren.
+console-bulk-remaining = Es folgen noch: { $count }. Sie können nach diesem Schritt damit fortfahren.
+console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
+console-bulk-nothing-changed = Es wurde nichts geändert.
+console-bulk-nobody = Niemand ist ausgewählt
+    .text = Wählen Sie Personen in der Liste und dann eine Aktion
+console-bulk-result = Ergebnis
+console-bulk-back = Zurück zu den Personen
+console-bulk-continue = Mit den übrigen fortfahren
+console-invite = Personen einladen
+    .button = Einladung senden
+console-invite-again = Erneut einladen
+console-invite-address = E-Mail-Adresse
+console-invite-name = Name (optional)
+console-invite-user-name = Benutzername (optional)
+    .hint = Er lässt sich nach der ersten Anmeldung nicht mehr ändern. Standardmäßig wird er aus der E-Mail-Adresse gebildet.
+console-invite-language = Sprache der E-Mail
+console-invite-many = Mehr als ein paar?
+    .text = Laden Sie alle aus einer Datei auf einmal ein. Sie sehen zuerst eine Vorschau.
+console-release = Reservierte Adresse freigeben
+    .question = Gehörte die Adresse jemand anderem?
+    .text = Frühere Adressen bleiben reserviert, damit niemand ihren Zugang erbt.
+    .warning = Danach kann ein neues Konto die Adresse erhalten. Anwendungen, die Personen an der Adresse erkennen, geben ihm womöglich die Daten des früheren Kontos.
+    .done = { $address } wurde freigegeben.
+console-import = CSV importieren
+    .preview = Vorschau
+    .question =
+        { $count ->
+            [one] { $count } Person einladen?
+           *[other] { $count } Personen einladen?
+        }
+    .lede = Noch wurde nichts gespeichert oder gesendet.
+    .send =
+        { $count ->
+            [one] { $count } Einladung senden
+           *[other] { $count } Einladungen senden
+        }
+console-import-file = CSV-Datei
+    .hint = Bis zu 10.000 Personen, als UTF-8 gespeichert.
+console-import-groups = Gruppen für alle in der Datei
+console-import-format = Aufbau der Datei
+    .columns = Die erste Zeile nennt die Spalten: „email“ und optional „name“ und „language“.
+    .all-columns = Die erste Zeile nennt die Spalten: „email“ und optional „name“, „groups“, „username“ und „language“.
+    .exports = Exporte aus Google Workspace und Microsoft Entra funktionieren unverändert.
+console-import-nobody = Niemand einzuladen
+    .button = Andere Datei wählen
+console-import-counts = Neu: { $new }. Früher eingeladen: { $again }.
+console-import-new = Neu
+console-import-again = Früher eingeladen
+console-import-new-groups = Gruppen, die angelegt werden
+console-import-removed-groups = Gruppen, die Eingeladene verlieren
+console-import-ignored-columns = Ignorierte Spalten
+console-import-already-invited =
+    { $count ->
+        [one] { $count } Person hat diese Einladung bereits.
+       *[other] { $count } Personen haben diese Einladung bereits.
+    }
+
+## Console: a person
+
+console-person = Person
+console-person-state = Aktiv
+    .invited = Eingeladen
+    .disabled = Deaktiviert
+console-person-never-signed-in = Noch nie angemeldet
+console-person-last-active = Zuletzt aktiv: { $time }
+console-person-details = Details
+    .created = Angelegt
+    .inviter = Eingeladen von
+    .former-addresses = Frühere Adressen
+    .id = ID
+console-person-no-groups = In keiner Gruppe
+console-person-can-sign-in = { $name } kann sich anmelden.
+    .passkey = Ein Passkey ist eingerichtet.
+    .key = Dazu dienen ein E-Mail-Code und ein zweiter Faktor.
+    .second-factor = Es gibt einen zweiten Faktor, aber keinen Passkey.
+    .email = Es gibt keinen zweiten Faktor.
+    .recovery-code = Es sind nur noch Wiederherstellungscodes übrig.
+    .trusted-browser = Das geht nur in einem vertrauenswürdigen Browser.
+    .recovery-link = Das geht nur mit dem Link zur Wiederherstellung.
+console-person-may-have-trouble = { $name } kann Probleme bei der Anmeldung haben.
+    .works = Weiterhin möglich: { $methods }.
+console-person-cannot-sign-in = { $name } kann sich nicht anmelden.
+console-person-method = Passkey
+    .second-factor = E-Mail-Code mit zweitem Faktor
+    .recovery-code = Wiederherstellungscode
+    .trusted-browser = vertrauenswürdiger Browser
+    .email = E-Mail-Code
+    .recovery-link = Link zur Wiederherstellung
+    .invitation = Einladung
+console-person-check-mail = Mailserver prüfen
+console-reason-disabled = Das Konto ist deaktiviert.
+console-reason-invited = Die Einladung gilt bis { $time }.
+console-reason-invitation-expired = Die Einladung ist abgelaufen.
+console-reason-invitation-revoked = Die Einladung wurde widerrufen.
+console-reason-waits = Nach Fehlversuchen ist „{ $method }“ bis { $time } gesperrt.
+console-reason-locked = Nach 50 Fehlversuchen ist „{ $method }“ gesperrt.
+console-reason-recovery-link-needed = Kein zweiter Faktor funktioniert mehr. Die Person braucht einen Link zur Wiederherstellung.
+console-reason-recovery-link-issued = Ein Link zur Wiederherstellung gilt bis { $time }.
+console-reason-suspended = Nach einer Meldung sind Methoden ausgesetzt. Die Person prüft sie auf ihrer Seite „Sicherheit“.
+console-reason-unsupported = Diese Installation unterstützt „{ $method }“ nicht mehr.
+console-reason-damaged = Die gespeicherten Daten von „{ $method }“ sind beschädigt. Entfernen Sie diese Methode.
+console-reason-other-host = „{ $method }“ funktioniert nur unter dem früheren Host des Portals, { $host }.
+console-reason-cloned = Ein Sicherheitsschlüssel wurde abgelehnt, weil es eine Kopie geben könnte. Ersetzen Sie ihn.
+console-reason-approved-key = Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer Schlüssel hinzugefügt und freigegeben ist.
+console-reason-role-key = Die Rolle gilt erst, wenn ein Schlüssel für sie bestätigt ist.
+console-reason-address-not-verified = Ein Betreiber hat diese Adresse eingetragen. Anwendungen öffnen sich erst, wenn die Person einen dorthin gesendeten Code eingibt.
+console-reason-second-factor = Das Portal verlangt einen zweiten Faktor, den die Person zuerst hinzufügen muss.
+console-reason-no-recovery-codes = Alle Wiederherstellungscodes sind verbraucht.
+console-reason-longer-codes = Nach vielen falschen Versuchen haben E-Mail-Codes 8 Ziffern.
+console-reason-limit = Für diese Adresse wurden zu viele Codes angefordert. Ein neuer Browser bekommt bis { $time } keinen.
+    .portal = Das Portal hat sein stündliches E-Mail-Limit erreicht. Ein neuer Browser bekommt bis { $time } keinen Code.
+    .browser = Ein Browser der Person hat zu viele Codes angefordert und bekommt bis { $time } keinen.
+    .network = Aus dem Netz der letzten Anmeldung wurden zu viele Codes angefordert. Ein neuer Browser bekommt dort bis { $time } keinen.
+console-reason-sessions = Das Netz der letzten Anmeldung hat zu viele Sitzungen begonnen und muss bis { $time } warten.
+console-reason-mail-down = Es können keine E-Mails gesendet werden, weil der Mailserver nicht funktioniert: { $reply }
+console-reason-email-rejected = Der Mailserver hat die letzte E-Mail an diese Adresse abgelehnt: { $reply }
+console-reason-email-delayed = Die letzte E-Mail an diese Adresse konnte noch nicht gesendet werden: { $reply }
+console-reason-email-expired = Die letzte E-Mail an diese Adresse konnte nicht rechtzeitig gesendet werden.
+console-reason-store = Anmeldungen können für alle fehlschlagen, weil der Datenspeicher ein Problem hat: { $problem }
+console-person-methods = Anmeldemethoden
+    .none = Kein zweiter Faktor
+console-person-assign-token = Hardware-Token zuweisen
+console-person-token = Hardware-Token { $serial }
+    .waiting = Zugewiesen, aber von der Person noch nicht bestätigt
+console-person-recovery-codes = Wiederherstellungscodes
+    .left = { $count } übrig
+console-person-factor = Hinzugefügt am { $time }
+    .provider = Laut eigener Angabe von { $provider }
+    .suspended = Ausgesetzt
+    .not-approved = Nicht freigegeben
+    .confirmed = Für die Rolle bestätigt
+    .not-confirmed = Nicht für die Rolle bestätigt
+console-person-applications = Kann { $allowed } von { $total } öffnen
+    .none = Noch keine Anwendungen
+    .name = Anwendung
+    .level = Verlangte Stufe
+    .access = Zugang
+console-person-allowed = Erlaubt
+    .public = Öffentlich
+    .everyone = Für jedes Konto erlaubt
+    .through = Erlaubt über { $group }
+    .address = Über die E-Mail-Adresse erlaubt
+    .domain = Erlaubt über die Domain { $domain }
+console-person-refused = Gehört nicht zu den Zugelassenen
+    .group = Nicht in { $group }
+    .groups = Nicht in { $groups } oder { $last }
+    .no-rule = Keine Regel gilt für die URL
+    .disabled = Konto deaktiviert
+console-person-needs = Braucht einen zweiten Faktor
+    .passkey = Braucht einen Passkey
+    .email = Braucht zuerst einen E-Mail-Code
+    .factor-from = Braucht ab { $day } einen zweiten Faktor
+    .passkey-from = Braucht ab { $day } einen Passkey
+console-person-check-url = URL prüfen
+    .hint = Hinter einem Reverse Proxy kann ein Pfad eine eigene Regel haben.
+    .button = Prüfen
+console-person-devices = Geräte
+    .none = Nirgends angemeldet
+console-person-programs = Zugang für Programme
+    .api-token = API-Token „{ $name }“
+    .app-passwords = App-Passwörter: { $count }
+console-person-activity = Aktivität
+    .recent = Letzte Aktivität
+    .none = Noch keine Aktivität
+    .audit-log = Im Audit-Protokoll öffnen
+    .hint = Dies ist das eigene Aktivitätsprotokoll der Person. Geöffnete Anwendungen und Änderungen an Gruppen stehen im Audit-Protokoll.
+console-person-unlock = Entsperren
+    .done = Die Fehlversuche von { $name } wurden zurückgesetzt.
+console-person-remind = Erinnerung senden
+    .done = Eine Erinnerung an { $address } ist unterwegs.
+console-person-resend = Einladung erneut senden
+    .done = Eine neue Einladung an { $address } ist unterwegs.
+console-person-invite-again = Erneut einladen
+console-person-revoke-invitation = Einladung widerrufen
+    .question = Einladung von { $name } widerrufen?
+    .text = Ihr Link funktioniert nicht mehr. Die Person kann sich erst nach einer neuen Einladung anmelden.
+    .done = Die Einladung von { $name } wurde widerrufen.
+console-person-remove-factor = Entfernen
+    .question = „{ $method }“ von { $name } entfernen?
+    .kept = Es bleiben: { $methods }.
+    .last-key = Dies ist der letzte freigegebene Schlüssel. Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer freigegeben ist.
+    .role = Die Rolle gilt erst wieder, wenn ein anderer Schlüssel für sie bestätigt ist.
+    .text = Sitzungen, die diese Methode genutzt haben, enden, und kein Browser bleibt vertrauenswürdig. Die Person wird per E-Mail informiert.
+    .done = „{ $method }“ von { $name } wurde entfernt.
+console-person-only-factor = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn ist keine Anmeldung möglich, bis Sie einen Link zur Wiederherstellung erstellen.
+    .with-codes = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn braucht die Anmeldung einen Wiederherstellungscode oder einen Link zur Wiederherstellung.
+console-person-locked-out = Danach kann sich { $name } erst wieder anmelden, wenn Sie einen Link zur Wiederherstellung erstellen.
+console-person-reset-factors = Alle Methoden entfernen
+    .question = Alle Anmeldemethoden von { $name } entfernen?
+    .methods = Entfernt werden: { $methods }.
+    .done = Alle Anmeldemethoden von { $name } wurden entfernt.
+console-person-access-ends = Alle Sitzungen enden, und alle App-Passwörter werden ungültig.
+console-person-sign-out = Abmelden
+    .question = { $name } von { $device } abmelden?
+    .text = Das Gerät wurde zuletzt von { $network } aus genutzt. Seine Sitzung endet, und es gilt nicht mehr als vertrauenswürdig.
+    .applications = Es verliert den Zugang zu { $names }.
+    .done = Das Gerät von { $name } wurde abgemeldet.
+console-person-end-sessions = Überall abmelden
+    .question = { $name } überall abmelden?
+    .text = Alle Sitzungen enden, und kein Browser bleibt vertrauenswürdig. Anmeldemethoden und App-Passwörter funktionieren weiter.
+    .tokens = API-Tokens, die widerrufen werden
+    .done = { $name } wurde überall abgemeldet.
+console-person-disable = Deaktivieren
+    .question = { $name } deaktivieren?
+    .text = Die Person kann sich nicht mehr anmelden. Ihre Sitzungen, App-Passwörter und API-Schlüssel funktionieren sofort nicht mehr.
+    .invited = Die Einladung wird widerrufen.
+    .kept = Das Konto behält Methoden, Gruppen und Verlauf, und Sie können es wieder aktivieren. Mit seiner Adresse kann kein neues Konto angelegt werden.
+    .done = { $name } wurde deaktiviert.
+console-person-enable = Aktivieren
+    .question = { $name } aktivieren?
+    .text = Die Person kann sich wieder anmelden, und ihre API-Schlüssel funktionieren wieder. Frühere Sitzungen und App-Passwörter bleiben ungültig.
+    .invited = Die Person hat sich nie angemeldet und braucht danach eine neue Einladung.
+    .done = { $name } wurde aktiviert.
+console-person-delete = Konto löschen
+    .question = Konto von { $name } löschen?
+    .warning = Sie können das nicht rückgängig machen. Scheidet jemand aus, deaktivieren Sie das Konto stattdessen.
+    .text = Das Konto wird mit Methoden, Gruppen und Sitzungen gelöscht, und seine API-Schlüssel werden ausgesetzt. Seine Ereignisse bleiben im Audit-Protokoll.
+    .done = Das Konto von { $name } wurde gelöscht.
+console-person-own-account = Dies ist Ihr eigenes Konto.
+console-person-loses-applications = Die Person verliert den Zugang zu { $names }.
+console-person-loses-groups = Die Person wird aus { $names } entfernt.
+console-person-loses-api-tokens = { $count ->
+            [one] Das API-Token der Person wird widerrufen.
+           *[other] Die { $count } API-Tokens der Person werden widerrufen.
+        }
+console-person-loses-issued = Offene Einladungen und Links zur Wiederherstellung, die von der Person stammen, werden ungültig.
+console-person-and-more = { $names } und { $count } weitere
+console-person-recovery = Link zur Wiederherstellung erstellen
+    .question = Link zur Wiederherstellung für { $name } erstellen?
+    .warning = Prüfen Sie zuerst, wer darum bittet, zum Beispiel in einem Videoanruf.
+    .text = Mit dem Link und einem E-Mail-Code kann sich { $name } einmal anmelden und eine neue Methode hinzufügen. Andere Sitzungen und App-Passwörter werden dann ungültig.
+    .lost = Verlorene Methoden, die entfernt werden
+    .lost-hint = Sie funktionieren sofort nicht mehr, ebenso die Sitzungen, die sie genutzt haben.
+console-person-recovery-link = Link zur Wiederherstellung
+    .title = Geben Sie diesen Link an { $name } weiter
+    .text = Er funktioniert einmal, 24 Stunden lang, und wird nicht noch einmal angezeigt. Senden Sie ihn nicht an das Postfach des Kontos.
+    .removed = Entfernt: { $methods }.
+    .back = Zurück zu { $name }
+console-person-edit = Details bearbeiten
+console-person-set-name = Namen ändern
+    .hint = Ohne Namen wird der Benutzername angezeigt.
+    .done = Der Name lautet jetzt { $name }.
+    .removed = Der Name wurde entfernt.
+console-person-set-address = E-Mail-Adresse ändern
+    .label = Neue E-Mail-Adresse
+    .hint = { $name } wird überall abgemeldet, und die App-Passwörter werden ungültig. Anwendungen öffnen sich erst nach Eingabe eines Codes, der an die neue Adresse geht.
+    .invited = Eine noch gültige Einladung wird an die neue Adresse gesendet, und ihr bisheriger Link funktioniert nicht mehr.
+    .done = Die Adresse von { $name } lautet jetzt { $address }.
+console-person-set-groups = Gruppen ändern
+    .link = Ändern
+    .hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann.
+    .unchanged = Die Gruppen von { $name } sind unverändert.
+    .joined = { $name } wurde zu { $joined } hinzugefügt.
+    .left = { $name } wurde aus { $left } entfernt.
+    .both = { $name } wurde zu { $joined } hinzugefügt und aus { $left } entfernt.
+console-person-role = Rolle
+    .none = Keine
+    .help-desk = Lädt Personen ohne Rolle ein, entsperrt sie, stellt ihren Zugang wieder her und deaktiviert sie.
+    .auditor = Liest alles, auch das Audit-Protokoll, und ändert nichts.
+    .administrator = Darf alles, auch Rollen vergeben.
+console-person-grant-role = Rolle vergeben
+    .change = Rolle ändern
+    .key = Fingerabdruck des Schlüssels (optional)
+    .hint = Eine Rolle gilt nur mit einem bestätigten Schlüssel. Bitten Sie die Person, Ihnen seinen Fingerabdruck vorzulesen, jetzt oder später.
+    .replaces = Der Wechsel zu einer anderen Rolle als Administrator macht auch offene Einladungen und Links zur Wiederherstellung ungültig, die von der Person stammen.
+    .done = { $name } hat jetzt die Rolle „{ $role }“.
+console-person-revoke-role = Rolle entziehen
+    .question = { $name } die Rolle entziehen?
+    .text = Die Person verliert den Zugang zur Verwaltungskonsole.
+    .done = { $name } wurde die Rolle entzogen.
+console-person-approve-key = Schlüssel freigeben
+    .text = Ein freigegebener Schlüssel öffnet die Anwendungen, die einen Passkey verlangen.
+    .with-role = Ein freigegebener Schlüssel öffnet die Anwendungen, die einen Passkey verlangen. Er wird auch für die Rolle der Person bestätigt.
+    .hint = Bitten Sie { $name }, ihn vorzulesen. Die Seite „Sicherheit“ zeigt ihn, sobald der Schlüssel hinzugefügt oder geprüft wurde.
+    .done = Der Schlüssel von { $name } wurde freigegeben.
+
+## Console: email and settings
+
+console-last-email = Letzte E-Mail
+console-email-none = Für diese Adresse ist keine verzeichnet.
+console-email-send-test = Test senden
+console-email-sent-ago = Gesendet { $ago }
+console-email-sent-on = Gesendet am { $day }
+console-email-waiting = Wartet auf den Versand
+console-email-rejected = Abgelehnt: { $reply }
+console-email-expired = Konnte nicht gesendet werden
+console-email-status = Vom Mailserver angenommen
+    .retrying = Noch nicht gesendet, wird erneut versucht
+    .rejected = Vom Mailserver abgelehnt
+console-email-kind = Benachrichtigung
+    .code = Einmalcode
+    .invitation = Einladung
+    .reminder = Erinnerung
+    .api-key = API-Schlüssel
+    .test = Test-E-Mail
+console-test-email-send = Test-E-Mail senden
+console-test-email-to = Empfänger
+console-test-email-sent = Der Mailserver hat eine Test-E-Mail an { $address } angenommen. Falls sie nicht ankommt, prüfen Sie den Spam-Ordner und das Protokoll des Mailservers.
+console-test-email-in-outbox = Die Test-E-Mail liegt im Postausgang der Demo.
+console-settings-intro = Um eine Einstellung zu ändern, bearbeiten Sie die Konfigurationsdatei oder ihre Umgebungsvariable und starten Sie Postern neu.
+console-settings-not-set = Nicht festgelegt
+console-settings-yes = Ja
+console-settings-no = Nein
+console-settings-working = Funktioniert
+console-settings-mail-server = Mailserver
+console-settings-mail-state = In den letzten 24 Stunden nichts gesendet
+    .failing = E-Mails können nicht gesendet werden
+    .demo = Keiner: Die Demo zeigt E-Mails im Postausgang
+console-settings-last-sent = Letzter Versand
+console-settings-last-test = Test bestanden
+console-settings-store = Speicher
+    .down = Antwortet nicht
+    .embedded = Eingebetteter Speicher
+console-settings-portal = Portal
+    .name = Name
+    .origin = Adresse
+    .support = Support-Kontakt
+console-settings-email = E-Mail
+    .sender = Absender
+    .limit = Limit insgesamt
+    .network-limit = Limit pro Netzwerk
+    .per-hour = { $count } pro Stunde
+    .no-limit = Keines
+console-settings-accounts = Konten
+    .sign-up = Wer sich registrieren kann
+    .open = Alle
+    .closed = Nur eingeladene Personen
+    .listed = Eingeladene Personen und { $list }
+    .domains = E-Mail-Domains
+    .address-change = Eigene Adresse änderbar
+    .deletion = Eigenes Konto löschbar
+    .unused = Ungenutzte löschen
+console-settings-sign-in = Anmeldung
+    .second-factor = Zweiter Faktor erforderlich
+    .idle = Abmeldung bei Inaktivität
+    .lifetime = Längste Sitzung
+    .trust = Vertrauenswürdige Browser
+console-settings-history = Aufbewahrung
+    .activity = Kontoaktivität
+    .audit-size = Größenlimit des Audit-Protokolls
+    .bytes = { $count } Bytes
+    .mebibytes = { $count } MiB
+console-settings-features = Optionale Funktionen
+    .walkthrough = Rundgang
+    .vault = Tresor
+    .quorum = Quorum
+    .clients = MFA-API
+    .off = Aus
+    .accounts = Personen mit Konto
+    .everyone = Alle
+
+## Console: groups and pickers
+
+console-no-groups = Noch keine Gruppen
+console-search-groups = Gruppen suchen
+console-choose-from-groups = { $count ->
+    [one] 1 weitere Gruppe anzeigen
+   *[other] Aus { $count } Gruppen wählen
+    }
+console-picker-search = Nach Name oder E-Mail suchen
+console-picker-nobody = Niemand passt zu dieser Suche.
+console-picker-first = { $shown } von { $total } werden angezeigt. Die übrigen finden Sie über die Suche.
+console-picker-invited = Eingeladen
+console-picker-disabled = Deaktiviert
+console-picker-has-role = Hat eine Rolle
+console-group = Gruppe
+console-groups-intro = Fassen Sie Personen in einer Gruppe zusammen und geben Sie der Gruppe Zugang zu Anwendungen.
+console-no-matching-groups = Keine Gruppe passt zu dieser Suche.
+console-group-count = { $count ->
+        [one] { $count } Gruppe
+       *[other] { $count } Gruppen
+    }
+console-group-description = Beschreibung
+    .optional = Beschreibung (optional)
+console-group-members = Mitglieder
+console-group-member-count = { $count ->
+        [one] { $count } Mitglied
+       *[other] { $count } Mitglieder
+    }
+console-group-member-email = E-Mail
+console-group-member-status = Status
+console-group-member-active = Aktiv
+console-group-no-members = Diese Gruppe hat keine Mitglieder.
+console-group-in-people = Unter „Personen“ anzeigen
+console-group-no-applications = Keine Anwendungen
+console-group-opens = Zugang zu Anwendungen
+console-group-opens-nothing = Keine Anwendung nennt diese Gruppe. Der Zugang wird auf der Seite der Anwendung festgelegt.
+console-group-some-paths = Einzelne Pfade
+console-group-add-people = Personen hinzufügen
+console-group-already-member = Mitglied
+console-group-continue = Weiter
+console-group-remove = Entfernen
+    .described = Entfernen: { $name }
+console-new-group = Neue Gruppe
+console-create-group = Gruppe erstellen
+console-group-created = Die Gruppe { $name } wurde erstellt.
+console-group-name-hint = Bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche. Keine Leerzeichen.
+console-edit-group = Gruppe bearbeiten
+console-group-rename-warning = Anwendungen sehen diesen Namen. Wenn Sie ihn ändern, ändern Sie ihn auch in den Anwendungen, die danach Rechte vergeben. Mitglieder und Zugangsregeln in Postern bleiben erhalten.
+console-group-in-file = Eine Konfigurationsdatei nennt diese Gruppe. Ändern Sie zuerst die Datei, um sie umzubenennen oder zu löschen.
+console-group-saved = Die Gruppe { $name } wurde gespeichert.
+console-group-renamed = Die Gruppe { $old } wurde in { $name } umbenannt.
+console-group-delete = Löschen
+console-delete-group = Gruppe löschen
+    .question = Gruppe { $name } löschen?
+    .impossible = Die Gruppe { $name } kann noch nicht gelöscht werden
+    .unused = Sie hat keine Mitglieder, und keine Anwendung nennt sie.
+    .members = { $count ->
+        [one] { $count } Person verliert diese Gruppe:
+       *[other] { $count } Personen verlieren diese Gruppe:
+    }
+    .effect = Die Mitglieder können weiter dieselben Anwendungen öffnen, verlieren aber die Rechte, die eine Anwendung nach dem Namen der Gruppe vergibt. Das lässt sich nicht rückgängig machen.
+console-group-more-members = { $count ->
+        [one] und { $count } weitere Person
+       *[other] und { $count } weitere
+    }
+console-group-in-use = Diese Anwendungen lassen die Gruppe zu. Entfernen Sie sie zuerst aus deren Regeln.
+console-group-back = Zurück zur Gruppe
+console-group-deleted = Die Gruppe { $name } wurde gelöscht.
+
+## Console: applications
+
+console-app = Anwendung
+console-app-openid = OpenID Connect
+    .hint = Die Anwendung hat eine Einstellung für Single Sign-on, OIDC oder OAuth.
+console-app-proxy = Reverse-Proxy
+    .hint = nginx, Caddy, Traefik oder HAProxy prüft jede Anfrage. Die Anwendung bleibt unverändert.
+    .not-ready = Dafür braucht public_origin https, und die Domain der Anwendung muss in gate.cookie_domains stehen. Ändern Sie diese Einstellungen und starten Sie Postern neu.
+console-app-source =
+    .config-file = Konfigurationsdatei
+    .rules-file = Regeldatei
+    .demo = Demo
+console-app-none = Noch keine Anwendungen
+    .text = Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse-Proxy.
+console-app-search = Name oder Adresse suchen
+console-app-search-people = Personen suchen
+console-app-no-match = Keine Treffer
+console-app-range = { $first } bis { $last } von { $total }
+console-app-filter =
+    .all = Alle
+    .warnings = Mit Warnungen
+console-app-warnings =
+    { $count ->
+        [one] { $count } Warnung
+       *[other] { $count } Warnungen
+    }
+console-app-column =
+    .address = Adresse
+    .who = Wer
+    .level = Stufe
+    .email = E-Mail
+    .reaches = Beste Methode
+    .access = Zugriff
+console-app-last-request = Letzte Anfrage
+    .label = Letzte Anfrage:
+console-app-no-request = Noch keine Anfrage
+console-app-no-recent-request = Lange keine Anfrage
+console-app-connected = Verbunden
+console-app-connection = Verbindung
+console-app-activity = Aktivität
+console-app-open = Öffnen
+console-app-edit = Einstellungen bearbeiten
+console-app-add = Anwendung hinzufügen
+    .lede = Wie wird sie angebunden?
+console-app-added-proxy = { $name } wurde hinzugefügt. Die Anwendung ist geschützt, sobald Ihr Proxy die folgende Konfiguration hat.
+console-app-added-openid = { $name } wurde hinzugefügt. Tragen Sie diese Werte in der Anwendung ein.
+console-app-optional = { $label } (optional)
+console-app-name-hint = Personen sehen ihn bei der Anmeldung.
+console-app-description = Beschreibung
+    .hint = Steht auf der Kachel der Anwendung.
+console-app-start-page = Startseite
+    .hint = Wohin die Kachel führt. Standard ist der erste Host der Anwendung.
+console-app-hosts = Hosts
+    .hint = Einer pro Zeile. Ein Host, den Sie entfernen, lässt niemanden mehr zu.
+console-app-hosts-within = Einer pro Zeile, ohne https:// und innerhalb von { $domains }.
+console-app-host-removed = { $host } lässt jetzt niemanden mehr zu.
+console-app-redirect-uris = Redirect-URIs
+    .hint = Eine pro Zeile, genau wie die Anwendung sie sendet. Dort heißt sie vielleicht Callback-URL.
+console-app-allow-http = http im privaten Netz erlauben
+    .hint = Autorisierungscodes werden dann unverschlüsselt übertragen.
+console-app-client-type = Typ
+    .confidential = Server
+    .confidential-hint = Verwahrt ein Client-Secret. Passt für die meisten Anwendungen.
+    .public = Browser- oder native App
+    .public-hint = Hat kein Secret und nutzt PKCE.
+console-app-post-logout-uris = Redirect-URIs nach der Abmeldung
+    .hint = Wohin die Anwendung Personen nach der Abmeldung schicken darf, eine pro Zeile.
+console-app-backchannel-uri = Back-Channel-Logout-URI
+    .hint = Hier erfährt die Anwendung, dass eine Sitzung endet oder ihren Zugriff verliert.
+console-app-algorithm = Signatur der ID-Tokens
+console-app-refresh-lifetime = Lebensdauer der Refresh-Tokens
+console-app-save = Einstellungen speichern
+console-app-saved = Die Einstellungen wurden gespeichert.
+console-app-values = Werte für die Anwendung
+console-app-issuer = Aussteller (Issuer)
+console-app-discovery = Discovery-URL
+console-app-client-id = Client-ID
+console-app-scopes = Scopes
+    .granted = Immer gewährte Scopes
+console-app-endpoints = Endpunkte
+    .hint = Für Anwendungen ohne Discovery.
+console-app-secret = Client-Secret
+    .hidden = Nur einmal sichtbar.
+    .none = Keines. Die Anwendung muss PKCE nutzen.
+    .once = Kopieren Sie das Secret jetzt. Es wird nicht noch einmal angezeigt.
+console-app-done = Fertig
+console-app-replace-secret = Secret ersetzen
+    .both = Sie erhalten ein neues Secret. Das bisherige gilt weiter, sodass keine Anmeldung fehlschlägt.
+    .then = Tragen Sie das neue Secret in der Anwendung ein und entfernen Sie dann hier das bisherige.
+console-app-replace-secret-question = Secret von { $name } ersetzen?
+console-app-secret-replaced = { $name } hat ein neues Secret. Das bisherige gilt, bis Sie es entfernen.
+console-app-remove-secret = Bisheriges Secret entfernen
+    .done = Das bisherige Secret wurde entfernt.
+console-app-remove-secret-question = Bisheriges Secret von { $name } entfernen?
+console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch nutzt, kann sich dort niemand anmelden, bis das neue eingetragen ist.
+console-app-portal-address = Adresse von Postern
+console-app-header =
+    .id = Header mit der ID der Person
+    .email = Header mit der E-Mail-Adresse der Person
+console-app-configuration = Konfiguration zum Einfügen
+    .hint = Die ersten Zeilen jeder Datei sagen, wohin sie gehört und was pro Anwendung zu ergänzen ist.
+console-app-proxy-checks = Vor dem Einsatz
+    .trusted = Tragen Sie die IP-Adresse des Proxys in trusted_proxies ein.
+    .address = Die Dateien erreichen Postern über einfaches HTTP. Ändern Sie die Adresse, wenn der Proxy auf einem anderen Rechner oder in einem Container läuft.
+    .direct = Machen Sie die Anwendung nur über den Proxy erreichbar. Mit direktem Zugriff kann sich jeder als beliebige Person ausgeben.
+    .hosts = Liefern Sie sie nur unter ihren eigenen Hosts aus, sonst können die Regeln eines anderen Hosts sie öffnen.
+console-app-refusals = Letzte Ablehnungen
+    .none = In den letzten 30 Tagen wurde keine Anfrage abgelehnt.
+console-app-reason =
+    .passkey = Braucht einen Passkey
+    .second-factor = Braucht einen zweiten Faktor
+    .not-admitted = Nicht zugelassen
+    .email-code = Braucht zuerst einen E-Mail-Code
+    .fresh = Braucht eine aktuelle Bestätigung
+    .no-rule = Keine Regel erfasst die Anfrage
+    .ambiguous-path = Der Pfad ist mehrdeutig
+console-app-events = Letzte Ereignisse
+console-app-open-audit-log = Im Audit-Protokoll öffnen
+console-app-nobody = Niemand ist zugelassen
+console-app-path-rules-differ = Pfadregeln können andere Personen zulassen.
+console-app-check = Zugriff prüfen
+    .lede = Was geschieht, wenn sich eine Person mit ihrer stärksten Methode anmeldet.
+    .person = Person
+    .url = URL
+    .button = Prüfen
+    .profile = Person anzeigen
+    .invited = Die Einladung wurde noch nicht angenommen.
+console-app-check-person = Zugriff prüfen: { $name }
+console-app-can-open = { $name } hat Zugriff.
+console-app-cannot-open-yet = { $name } hat noch keinen Zugriff.
+console-app-cannot-open = { $name } hat keinen Zugriff.
+console-app-claims = Claims
+    .hint = Was die Anwendung erfährt, wenn sie alle Scopes anfordert.
+console-app-delete = Anwendung löschen
+    .tokens = Niemand kann sich mehr dort anmelden, und ihre Tokens werden ungültig. Ihre eigenen Sitzungen laufen weiter, bis sie sie beendet.
+    .final = Ihre Regeln und Einstellungen lassen sich nicht zurückholen. Ihre Ereignisse bleiben im Audit-Protokoll.
+console-app-delete-question = { $name } löschen?
+console-app-delete-hosts = Ihr Proxy lehnt dann jede Anfrage an { $hosts } ab.
+console-app-delete-people =
+    { $count ->
+        [one] { $count } Person verliert den Zugriff
+       *[other] { $count } Personen verlieren den Zugriff
+    }
+console-app-deleted = { $name } wurde gelöscht.
+console-app-invited = Eingeladen
+console-app-request-refused = Anfrage abgelehnt
+console-app-invalid = Prüfen Sie „{ $label }“. { $expectation }
+
+## Console: who may open an application
+
+console-access-who-can-open = Wer Zugang hat
+console-access-title = Wer Zugang zu { $name } hat
+console-access-initial-hint = Einzelne Personen können Sie später hinzufügen.
+console-access-admitted = { $count ->
+    [0] Keine aktive Person ist zugelassen.
+    [one] { $count } aktive Person ist zugelassen.
+   *[other] { $count } aktive Personen sind zugelassen.
+    }
+console-access-everyone = Jedes Konto
+console-access-domain = Alle bei { $domain }
+console-access-nobody = Niemand
+console-access-anyone = Alle
+    .hint = Öffentlich, ohne Anmeldung.
+console-access-add-person = Person hinzufügen
+console-access-search = Name, E-Mail-Adresse oder Domain
+console-access-found = Personen, die zu „{ $search }“ passen
+console-access-whole-domain = Ganze Domain
+console-access-chosen = Bereits ausgewählt
+console-access-required-level = Erforderliche Stufe
+console-access-level = Stufe
+    .email = Ein Code per E-Mail.
+    .second-factor = Zusätzlich App oder Token.
+    .passkey = Schützt vor Phishing.
+console-access-can-meet = { $count ->
+    [one] { $count } von { $total } erfüllt das.
+   *[other] { $count } von { $total } erfüllen das.
+    }
+console-access-fresh = Erneut bestätigen lassen
+    .never = Nicht während einer Sitzung
+console-access-after = Alle { $age }
+console-access-within = Bestätigung höchstens { $age } alt
+console-access-rules = Pfadregeln
+    .hint = Es gilt die erste passende Regel.
+console-access-path = Pfad
+    .hint = Zum Beispiel /admin. Die Regel gilt auch für alles darunter.
+console-access-who = Wer
+console-access-all-paths = Alle Pfade
+console-access-other-paths = Alle anderen Pfade
+console-access-no-sign-in = Keine Anmeldung
+console-access-add-rule = Regel hinzufügen
+console-access-new-rule = Pfadregel hinzufügen
+console-access-edit-rule = Regel für { $path } bearbeiten
+console-access-remove-rule = Regel entfernen
+console-access-admits-chosen = Ausgewählte Personen
+    .hint = Nur die unten ausgewählten.
+console-access-same = Wie bei { $name }
+    .hint = Auch wenn sich das ändert.
+console-access-groups-and-people = Gruppen und Personen
+    .hint = Nur für „Ausgewählte Personen“.
+console-access-methods = HTTP-Methoden
+    .hint = Ohne Auswahl gilt die Regel für alle.
+console-access-position = Position
+console-access-position-before = Vor { $path }
+console-access-position-last = Zuletzt
+console-access-invalid-path = Geben Sie einen Pfad ein, der mit einem Schrägstrich beginnt, zum Beispiel /admin. Platzhalter und Escape-Sequenzen werden nicht unterstützt.
+console-access-contradiction = Die Angaben widersprechen sich. Wählen Sie Gruppen und Personen nur mit „Ausgewählte Personen“. Ein Pfad für alle hat keine eigene Stufe oder Bestätigung.
+console-access-too-many = Wählen Sie bis zu { $count } Gruppen, Personen und gültige Domains aus.
+console-access-invalid-date = Geben Sie ein Startdatum in der Zukunft ein oder wählen Sie „Sofort“.
+console-access-review = Änderungen prüfen
+    .hint = Vor dem Speichern sehen Sie, wer betroffen ist.
+console-access-not-saved = Es wurde noch nichts gespeichert.
+console-access-unchanged = Diese Einstellungen sind bereits gespeichert
+console-access-back = Zurück zu { $name }
+console-access-ask-level = { $level ->
+    [3] Passkey für { $name } verlangen?
+   *[other] Zweiten Faktor für { $name } verlangen?
+    }
+console-access-ask-change = Zugang zu { $name } ändern?
+console-access-ask-rule = Regel für { $path } speichern?
+console-access-ask-remove = Regel für { $path } entfernen?
+console-access-ask-cancel = Strengere Stufe für { $name } absagen?
+console-access-require = { $level ->
+    [3] Passkey verlangen
+   *[other] Zweiten Faktor verlangen
+    }
+console-access-save = Änderungen speichern
+console-access-keep-level = Aktuelle Stufe behalten
+console-access-becomes = wird zu
+console-access-becomes-public = Alle können { $url } dann ohne Anmeldung öffnen.
+console-access-weaker-proof = Das senkt den Schutz: Eine schwächere oder ältere Anmeldung genügt dann.
+console-access-rules-after = Pfadregeln nach dieser Änderung
+console-access-others-at-once = Das gilt sofort. Nur die Stufe kann später beginnen.
+console-access-cancelled = Nicht mehr geplant
+console-access-readiness = { $count ->
+    [one] { $count } von { $total } erfüllt das heute
+   *[other] { $count } von { $total } erfüllen das heute
+    }
+console-access-would-be-asked = { $level ->
+    [3] Um einen Passkey gebeten würden: { $count }.
+   *[other] Um einen zweiten Faktor gebeten würden: { $count }.
+    }
+console-access-ready = { $count ->
+    [one] ist bereit
+   *[other] sind bereit
+    }
+console-access-not-ready = { $count ->
+    [one] ist nicht bereit
+   *[other] sind nicht bereit
+    }
+console-access-lose = Personen, die den Zugang verlieren
+console-access-gain = Personen, die Zugang erhalten
+console-access-lacking = { $level ->
+    [3] Personen ohne Passkey
+   *[other] Personen ohne zweiten Faktor
+    }
+console-access-email-code = Personen, die eventuell einen E-Mail-Code eingeben müssen
+console-access-nobody-affected = Niemand erhält oder verliert den Zugang
+    .text = Niemand muss wegen dieser Änderung eine Anmeldemethode hinzufügen.
+console-access-address = E-Mail
+console-access-level-today = Heutige Stufe
+console-access-last-active = Zuletzt aktiv
+console-access-first-of = Die ersten { $shown } von { $total }
+console-access-weaker-paths = Diese Pfade behalten eine eigene, schwächere Regel: { $paths }
+console-access-stronger-proof = App-Passwörter und Tokens, die die neue Regel nicht erfüllen, funktionieren dann nicht mehr.
+console-access-at-once = Diese Änderung gilt sofort
+console-access-when = Ab wann soll das gelten?
+console-access-on-date = An einem Datum
+console-access-date = Startdatum (00:00 UTC)
+console-access-until-then = { $level ->
+    [3] Bis dahin wird um einen Passkey gebeten, wer keinen hat. Das lässt sich überspringen.
+   *[other] Bis dahin wird um einen zweiten Faktor gebeten, wer keinen hat. Das lässt sich überspringen.
+    }
+console-access-now = Sofort
+console-access-from-now = { $level ->
+    [3] Ohne Passkey lässt sich { $name } nicht mehr öffnen.
+   *[other] Ohne zweiten Faktor lässt sich { $name } nicht mehr öffnen.
+    }
+console-access-remind = { $count ->
+    [one] E-Mail an die Person senden, die nicht bereit ist
+   *[other] E-Mail an die { $count } Personen senden, die nicht bereit sind
+    }
+console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
+console-access-announced = { $level ->
+    [3] { $name } verlangt ab dem { $day } einen Passkey.
+   *[other] { $name } verlangt ab dem { $day } einen zweiten Faktor.
+    }
+console-access-change-date = Datum ändern
+console-access-cancel-level = Änderung absagen
+console-access-required = { $level ->
+    [3] { $name } verlangt jetzt einen Passkey.
+   *[other] { $name } verlangt jetzt einen zweiten Faktor.
+    }
+console-access-changed = Der Zugang zu { $name } wurde geändert.
+console-access-rule-saved = Die Regel wurde gespeichert.
+console-access-rule-removed = Die Regel wurde entfernt.
+console-access-level-cancelled = Die strengere Stufe wurde abgesagt.
+console-access-reminded = { $count ->
+    [one] { $count } Person erhält eine Erinnerung.
+   *[other] { $count } Personen erhalten eine Erinnerung.
+    }
+console-access-not-reminded = { $count ->
+    [one] { $count } Person konnte nicht erinnert werden.
+   *[other] { $count } Personen konnten nicht erinnert werden.
+    }
+
+## Console: audit log
+
+console-audit-today = Heute, { $day }
+console-audit-yesterday = Gestern, { $day }
+console-audit-utc = Zeiten in UTC
+console-audit-times = { $count }-mal
+console-audit-details = Details
+console-audit-time = Zeit
+console-audit-actor = Von
+console-audit-subject = Konto
+console-audit-token = API-Token
+console-audit-level = Stufe der Sitzung
+console-audit-address = E-Mail-Adresse
+console-audit-recorded-name = Damaliger Name
+console-audit-network = Netzwerk
+console-audit-event = Ereignis
+console-audit-request = Anfrage-ID
+console-audit-no-events = Keine aktuellen Ereignisse
+console-audit-no-match = Keine Ereignisse passen zu diesen Filtern
+console-audit-no-match-yet = Bisher nichts gefunden
+console-audit-search = Ereignisse suchen
+console-audit-period = Zeitraum
+console-audit-person = Person
+console-audit-application = Anwendung
+console-audit-kind = Art des Ereignisses
+console-audit-any-time = Jederzeit
+console-audit-any-person = Alle Personen
+console-audit-any-application = Alle Anwendungen
+console-audit-any-kind = Alle Ereignisse
+console-audit-search-for-others = Für andere Personen nach dem Namen suchen
+console-audit-period-today = Heute
+console-audit-period-week = Letzte 7 Tage
+console-audit-period-30-days = Letzte 30 Tage
+console-audit-period-this-month = Dieser Monat
+console-audit-period-last-month = Letzter Monat
+console-audit-period-dates = Daten wählen
+console-audit-since = Erster Tag (UTC)
+console-audit-until = Letzter Tag (UTC)
+console-audit-kind-opened = Geöffnete Anwendungen
+console-audit-kind-sign-ins = Anmeldungen
+console-audit-kind-failures = Fehlversuche
+console-audit-kind-warnings = Sicherheitswarnungen
+console-audit-kind-sessions = Sitzungen
+console-audit-kind-methods = Anmeldemethoden
+console-audit-kind-accounts = Konten und Einladungen
+console-audit-kind-groups = Gruppen und Rollen
+console-audit-kind-settings = Einstellungen von Anwendungen
+console-audit-kind-api = API-Tokens und -Schlüssel
+console-audit-kind-system = System
+console-audit-apply = Anwenden
+console-audit-clear = Filter entfernen
+console-audit-export = Exportieren
+console-audit-export-hint = Alle Ereignisse, die zu den Filtern passen
+console-audit-verify = Jetzt prüfen
+console-audit-intact = Das Audit-Protokoll ist unversehrt. Geprüfte Ereignisse: { $count }.
+console-audit-older = Ältere Ereignisse
+console-audit-search-older = Ältere Ereignisse durchsuchen
+console-audit-searched-back = Durchsucht bis { $time }.
+console-audit-end = Es gibt keine älteren passenden Ereignisse.
+console-event-account-created = { $subject } hat sich zum ersten Mal angemeldet.
+console-event-account-deleted = { $actor } hat das Konto von { $subject } gelöscht.
+console-event-own-account-deleted = { $actor } hat das eigene Konto gelöscht.
+console-event-account-disabled = { $actor } hat das Konto von { $subject } deaktiviert.
+console-event-account-enabled = { $actor } hat das Konto von { $subject } aktiviert.
+console-event-account-exported = { $actor } hat die eigenen Daten exportiert.
+console-event-account-renamed = { $actor } hat den Namen von { $subject } geändert.
+console-event-own-account-renamed = { $actor } hat den eigenen Namen geändert.
+console-event-account-reported = Jemand hat in einer E-Mail an { $subject } „Das war ich nicht“ gewählt.
+console-event-account-unlocked = { $actor } hat das Konto von { $subject } entsperrt.
+console-event-address-changed = { $actor } hat die E-Mail-Adresse von { $subject } in { $address } geändert.
+console-event-own-address-changed = { $actor } hat die eigene E-Mail-Adresse in { $address } geändert.
+console-event-address-released = { $actor } hat die frühere Adresse { $address } freigegeben.
+console-event-address-restored = { $subject } hat die Adresse { $address } wiederhergestellt.
+console-event-admin-token-created = { $actor } hat das API-Token { $name } erstellt.
+console-event-admin-token-revoked = { $actor } hat das API-Token { $name } widerrufen.
+console-event-api-key-activated = Der API-Schlüssel { $name } von { $address } wurde aktiviert.
+console-event-api-key-deleted = { $actor } hat den API-Schlüssel { $name } von { $address } gelöscht.
+console-event-api-key-disabled = { $actor } hat den API-Schlüssel { $name } von { $address } deaktiviert.
+console-event-api-key-resumed = { $actor } hat den API-Schlüssel { $name } von { $address } wieder freigegeben.
+console-event-api-key-rotated = Der API-Schlüssel { $name } von { $address } wurde ersetzt.
+console-event-app-password-created = { $actor } hat das App-Passwort { $name } erstellt.
+console-event-app-password-removed = { $actor } hat das App-Passwort { $name } entfernt.
+console-event-application-changed = { $actor } hat die Einstellungen von { $application } geändert.
+console-event-application-level-changed = { $actor } hat die Stufe von { $application } auf { $level } gesetzt.
+console-event-application-opened = { $actor } hat { $application } geöffnet.
+console-event-application-opened-with-password = { $actor } hat { $application } mit einem App-Passwort geöffnet.
+console-event-application-registered = { $actor } hat die Anwendung { $application } hinzugefügt.
+console-event-application-removed = { $actor } hat die Anwendung { $application } entfernt.
+console-event-file-application-changed = Die Einstellungen von { $application } wurden in einer Konfigurationsdatei geändert.
+console-event-file-application-registered = Die Anwendung { $application } wurde in eine Konfigurationsdatei eingetragen.
+console-event-file-application-removed = Die Anwendung { $application } wurde aus einer Konfigurationsdatei entfernt.
+console-event-secret-removed = { $actor } hat das alte Client-Secret von { $application } entfernt.
+console-event-secret-replaced = { $actor } hat ein neues Client-Secret für { $application } erstellt.
+console-event-events-expired = Ereignisse wurden am Ende ihrer Aufbewahrungsfrist aus dem Audit-Protokoll gelöscht.
+console-event-events-dropped = Alte Ereignisse wurden aus Platzmangel aus dem Audit-Protokoll gelöscht.
+console-event-audit-exported = { $actor } hat Ereignisse aus dem Audit-Protokoll exportiert.
+console-event-command-run = { $actor } hat den Befehl { $name } ausgeführt.
+console-event-factor-added = { $actor } hat die Anmeldemethode { $name } hinzugefügt.
+console-event-factor-anomaly = Ein Passkey von { $subject } kann jetzt synchronisiert werden, oder sein Signaturzähler ist nicht gestiegen.
+console-event-factor-approved = { $actor } hat den Passkey { $name } von { $subject } freigegeben.
+console-event-own-factor-approved = { $actor } hat den eigenen Passkey { $name } freigegeben.
+console-event-factor-cloned = Der Passkey { $name } von { $subject } wurde abgelehnt, weil es möglicherweise eine Kopie gibt.
+console-event-factor-locked = Die Anmeldung als { $subject } mit { $method } wurde nach zu vielen Fehlversuchen gesperrt.
+console-event-factor-removed = { $actor } hat die Anmeldemethode { $name } von { $subject } entfernt.
+console-event-own-factor-removed = { $actor } hat die eigene Anmeldemethode { $name } entfernt.
+console-event-factor-renamed = { $actor } hat eine Anmeldemethode in { $name } umbenannt.
+console-event-factor-throttled = Die Anmeldung als { $subject } mit { $method } wurde nach mehreren Fehlversuchen verzögert.
+console-event-factor-verified = { $actor } hat die eigene Identität mit { $method } bestätigt.
+console-event-factors-reset = { $actor } hat alle zweiten Faktoren von { $subject } entfernt.
+console-event-group-changed = { $actor } hat die Gruppe { $name } geändert.
+console-event-group-renamed = { $actor } hat die Gruppe { $old } in { $new } umbenannt.
+console-event-group-created = { $actor } hat die Gruppe { $name } erstellt.
+console-event-group-deleted = { $actor } hat die Gruppe { $name } gelöscht.
+console-event-group-joined = { $actor } hat { $subject } zur Gruppe { $name } hinzugefügt.
+console-event-group-left = { $actor } hat { $subject } aus der Gruppe { $name } entfernt.
+console-event-token-assigned = { $actor } hat { $subject } das Hardware-Token { $name } zugewiesen.
+console-event-token-deleted = { $actor } hat das Hardware-Token { $name } gelöscht.
+console-event-token-imported = { $actor } hat das Hardware-Token { $name } importiert.
+console-event-token-withdrawn = { $actor } hat { $subject } das Hardware-Token { $name } entzogen.
+console-event-invitation-revoked = { $actor } hat die Einladung von { $subject } widerrufen.
+console-event-invitation-sent = { $actor } hat { $subject } eingeladen.
+console-event-log-level-changed = { $actor } hat das Log-Level auf { $name } gesetzt.
+console-event-operator-refused = { $actor } hat ohne Berechtigung eine Verwaltungsaktion versucht.
+console-event-quorum-code-shown = Ein Code des Quorums { $name } wurde angezeigt.
+console-event-quorum-dealt = Die Anteile des Quorums { $name } wurden erstellt.
+console-event-quorum-redealt = Die Anteile des Quorums { $name } wurden ersetzt.
+console-event-quorum-requested = Jemand hat das Quorum { $name } um Zustimmung gebeten.
+console-event-codes-renewed = { $actor } hat neue Wiederherstellungscodes erstellt.
+console-event-recovery-link-issued = { $actor } hat einen Link zur Wiederherstellung für { $subject } erstellt.
+console-event-recovery-link-redeemed = { $subject } hat sich mit einem Link zur Wiederherstellung angemeldet.
+console-event-refresh-token-reused = Ein Refresh-Token von { $subject } für { $application } wurde zweimal verwendet und deshalb widerrufen.
+console-event-reminder-sent = { $actor } hat { $subject } daran erinnert, eine Anmeldemethode hinzuzufügen.
+console-event-role-granted = { $actor } hat { $subject } die Rolle { $role } gegeben.
+console-event-role-key-confirmed = { $actor } hat einen Passkey für die Rolle von { $subject } bestätigt.
+console-event-role-revoked = { $actor } hat { $subject } die Rolle { $role } entzogen.
+console-event-sessions-ended = { $actor } hat Sitzungen von { $subject } beendet.
+console-event-own-sessions-ended = { $actor } hat Sitzungen auf eigenen Geräten beendet.
+console-event-sign-in-failed = Ein Versuch, sich als { $subject } mit { $method } anzumelden, ist fehlgeschlagen.
+console-event-sign-in-failed-somehow = Ein Versuch, sich als { $subject } anzumelden, ist fehlgeschlagen.
+console-event-sign-in-failed-unknown = Ein Anmeldeversuch ohne bekanntes Konto ist fehlgeschlagen.
+console-event-signed-in = { $subject } hat sich mit { $method } angemeldet.
+console-event-signed-out = { $subject } hat sich abgemeldet.
+console-event-signed-out-by-application = { $subject } hat sich über { $application } abgemeldet.
+console-event-trust-revoked = { $actor } hat einem Browser das Vertrauen entzogen.
+console-event-signing-keys-rotated = { $actor } hat die Signaturschlüssel ausgetauscht.
+console-event-store-restored = { $actor } hat eine Sicherung wiederhergestellt.
+console-event-store-upgraded = Die Daten wurden aus einer früheren Version übernommen.
+console-event-by-command = { $name } (Kommandozeile)
+console-event-by-demo = Der Administrator der Demo
+console-event-by-password = Jemand mit dem Admin-Passwort
+console-event-by-somebody = Jemand
+console-event-unknown = (unbekannt)
+console-event-with-email = einem E-Mail-Code
+console-event-with-app = einer Authenticator-App
+console-event-with-token = einem Hardware-Token
+console-event-with-passkey = einem Passkey
+console-event-with-recovery-code = einem Wiederherstellungscode
+console-event-with-other = einer anderen Methode
+console-event-test-email-sent = { $actor } hat eine Test-E-Mail an { $address } gesendet.
+
+## Console: hardware tokens and API tokens
+
+console-no-tokens = Noch keine Hardware-Tokens
+    .text = Ein Token zeigt Einmalcodes an, für Personen ohne Telefon oder Passkey. Tokens werden aus der Schlüsseldatei des Herstellers importiert.
+console-search-tokens = Nach Seriennummer suchen
+console-no-matching-tokens = Kein Token passt.
+console-token-count = { $count ->
+        [one] { $count } Token
+       *[other] { $count } Tokens
+    }
+    .page = { $count ->
+        [one] { $count } Token auf dieser Seite
+       *[other] { $count } Tokens auf dieser Seite
+    }
+console-tokens-all = Alle
+console-token-assigned = Zugewiesen
+console-token-unassigned = Nicht zugewiesen
+console-token-in-use = In Gebrauch
+console-token-status = Status
+console-token-person = Person
+console-token-unconfirmed = Noch nicht bestätigt
+console-token-serial = Seriennummer
+console-token-type = Art
+console-token-assignee = Zugewiesen an
+console-token-seed = Seed
+console-token-seed-encoding = Kodierung des Seeds
+console-token-hex = Hexadezimal
+console-token-totp = TOTP, alle { $seconds } Sekunden
+console-token-hotp = HOTP, zählerbasiert
+console-token-algorithm = Algorithmus
+console-token-digits = Ziffern
+console-key-file = PSKC- oder CSV-Datei
+    .hint = CSV-Spalten: „serial“, „seed“ (hexadezimal), „type“, „digits“, „period“, „counter“. Dateien aus Microsoft Entra, privacyIDEA und von Yubico funktionieren auch.
+console-key-file-password = Passwort (optional)
+    .hint = Für eine verschlüsselte Datei: ihr Passwort oder ihr Transportschlüssel in Hexadezimalziffern.
+console-token-seed-hint = Der geheime Schlüssel des Herstellers. Er wird nie wieder angezeigt.
+console-import-tokens = Schlüsseldatei importieren
+    .submit = Tokens importieren
+console-add-token = Token hinzufügen
+    .submit = Token hinzufügen
+    .done = Token { $serial } wurde hinzugefügt.
+    .known = Token { $serial } steht schon in der Liste und bleibt unverändert.
+console-assign-token = Token zuweisen
+    .short = Zuweisen
+    .submit = Token zuweisen
+    .text = Das Token funktioniert, sobald sich die Person angemeldet und es mit zwei Codes bestätigt hat.
+    .done = Token { $serial } wurde { $name } zugewiesen und muss jetzt bestätigt werden.
+console-choose-token = Token wählen
+console-no-free-tokens = Kein Token ist frei
+    .text = Ein Token muss importiert oder von jemandem zurückgenommen werden, bevor es zugewiesen werden kann.
+console-take-back-token = Zurücknehmen
+    .submit = Token zurücknehmen
+    .question = Token { $serial } zurücknehmen?
+    .confirmed = Diese Person kann sich nicht mehr mit dem Token anmelden, und die damit bestätigten Sitzungen enden. Danach können Sie es jemand anderem zuweisen.
+    .unconfirmed = Diese Person hat das Token nicht bestätigt und meldet sich an wie bisher. Danach können Sie es jemand anderem zuweisen.
+    .only = Es ist ihr einziger zweiter Faktor. Um sich wieder anzumelden, braucht sie einen Link zur Wiederherstellung.
+    .done = Token { $serial } wurde von { $name } zurückgenommen.
+console-delete-token = Token löschen
+    .short = Löschen
+    .question = Token { $serial } löschen?
+    .text = Niemand hat dieses Token. Es wird samt seinem Seed gelöscht.
+    .used = Es wurde benutzt und kann deshalb nie wieder importiert werden: Seine alten Codes würden sonst erneut gelten.
+    .done = Token { $serial } wurde gelöscht.
+console-no-api-tokens = Sie haben keine API-Tokens
+console-api-tokens-own = Dies sind Ihre eigenen Tokens. Sie dürfen nie mehr, als Ihre Rolle erlaubt.
+console-api-reference = API-Referenz
+console-api-tokens-intro = Mit einem Token kann ein Programm die Verwaltungs-API in Ihrem Namen verwenden. Es darf nie mehr, als Ihre Rolle erlaubt.
+console-api-tokens-demo = API-Tokens gehören zu einem Konto mit einer Rolle. Der Demo-Administrator hat kein Konto.
+console-api-token = API-Token
+console-new-api-token = Neues Token
+console-create-api-token = Token erstellen
+console-api-token-scopes = Berechtigungen
+console-api-token-scopes-hint = Wählen Sie mindestens eine.
+console-api-token-lifetime = Gültigkeitsdauer
+console-api-token-days = { $count } Tage
+console-api-token-created = Speichern Sie dieses API-Token
+    .text = Es wird nicht noch einmal angezeigt. Senden Sie es als Bearer-Token im Header Authorization.
+console-scope-read = Personen, Gruppen, Anwendungen und Hardware-Tokens lesen
+console-scope-support = Personen einladen, Konten entsperren, wiederherstellen, deaktivieren und aktivieren sowie Hardware-Tokens zuweisen
+console-scope-manage = Anwendungen, Gruppen, Adressen und Benutzernamen ändern, Konten löschen und Hardware-Tokens importieren
+console-scope-roles = Rollen entziehen und Konten mit einer Rolle ändern. Ein Token kann keine Rolle vergeben.
+console-scope-audit = Audit-Protokoll lesen, exportieren und prüfen
+console-api-token-valid-until = Gültig bis
+console-api-token-expired = Abgelaufen
+console-api-token-name-hint = Das Programm, das es verwenden wird. Dieser Name wird mit seinen Aktionen protokolliert.
+console-api-token-saved = Ich habe es gespeichert
+console-revoke-api-token = Token widerrufen
+    .short = Widerrufen
+    .question = Token „{ $name }“ widerrufen?
+    .text = Programme, die dieses Token verwenden, verlieren sofort diese Berechtigungen. Das lässt sich nicht rückgängig machen.
+    .done = Das Token „{ $name }“ wurde widerrufen.

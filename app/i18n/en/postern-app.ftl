@@ -165,6 +165,7 @@ date-month-short =
        *[12] Dec
     }
 date-format = { $day } { $month } { $year }
+date-without-year = { $day } { $month }
 date-just-now = just now
 date-minutes-ago =
     { $count ->
@@ -957,7 +958,6 @@ recovery-enrol-intro = Add a sign-in method within 10 minutes to finish recoveri
 ## Account
 
 account-address = Email address
-account-created = Account created
 account-factors = Sign-in methods
 account-factors-text = Keep at least two besides email, in case you lose one.
 account-no-factors = Anyone who can read your mailbox can sign in. Add a method to prevent that.
@@ -1117,6 +1117,7 @@ activity-confirmed = Identity confirmed with { $name }
 activity-factor-added = Added { $name }
 activity-factor-renamed = Renamed { $name }
 activity-factor-removed = Removed { $name }
+activity-factor-removed-by-operator = Sign-in method removed by an operator
 activity-key-cloned = Refused { $name }: there may be a copy of it
 activity-key-synced = Can now be synced to other devices: { $name }
 activity-key-counter-unchanged = Accepted { $name }, but its signature counter did not increase
@@ -2035,6 +2036,14 @@ mail-invitation = You are invited to { $portal }
     .subject = You are invited to join
     .keep-private = Do not forward this email: whoever opens the link can sign in as you.
     .unexpected = If you didn’t expect this invitation, ignore it.
+mail-reminder-factor = Add a second factor
+    .text = An administrator asks you to protect your account with a passkey or an authenticator app.
+    .needed = You need a passkey or an authenticator app to open { $application }.
+    .needed-from = From { $date }, you need a passkey or an authenticator app to open { $application }.
+mail-reminder-passkey = Add a passkey
+    .text = An administrator asks you to add a passkey to your account. It is quick to use, and cannot be phished.
+    .needed = You need a passkey to open { $application }.
+    .needed-from = From { $date }, you need a passkey to open { $application }.
 mail-restored = Check your account
     .subject = Check your account after a restore
     .text = An operator restored this portal from a backup. Changes that you made after { $as_of } may have been undone.
@@ -2237,6 +2246,7 @@ import-not-a-token = The key does not give plain TOTP or HOTP codes.
 import-serial-rounded = A spreadsheet has rounded the serial number to “{ $serial }”. Import the original file without saving it in a spreadsheet.
 import-settings-differ = The token is known with another type, algorithm, number of digits or period. If it was never confirmed, take it back from its holder and import it again.
 import-seed-in-use = Token { $serial } has the same seed.
+import-seed-retired = This token was used and then deleted, so it cannot be imported again.
 import-serial-in-use = A token with this serial number and another seed is or was in use.
 import-more-problems = Further problems: { $count }
 
@@ -2244,11 +2254,7 @@ import-more-problems = Further problems: { $count }
 
 admin-title = Administration
 admin-overview = Overview
-admin-accounts = Accounts
-admin-invitations = Invitations
-admin-hardware-tokens = Hardware tokens
 admin-audit = Audit log
-admin-api-tokens = API tokens
 admin-no-access = You do not have access to this page
     .text = It needs an administrative role that allows it. An administrator can grant one.
 admin-key-needed = Your role needs a confirmed security key
@@ -2259,211 +2265,23 @@ admin-demo = Try the admin console
     .button = Open as demo administrator
 admin-done = Done
 admin-refused = That did not work
-admin-changed = The account was updated.
-admin-deleted = The account was deleted.
-admin-next-page = Next page
-admin-copy = Copy
-admin-back = Back
-admin-any = Any
-admin-search = Search
-admin-filter = Filter
-admin-remove = Remove
-admin-revoke = Revoke
-admin-actions = Actions
-admin-person = Person
-admin-name = Name
-admin-address = Email address
-admin-status = Status
 admin-role = Role
-admin-group = Group
-admin-groups = Groups
-admin-factors = Factors
-admin-last-used = Last used
-admin-valid-until = Valid until
-admin-expired = Expired
-admin-level = level { $level }
 admin-account = Account
-admin-account-hint = An email address, a user name or an ID.
-admin-application = Application
 
-admin-sign-ins-heading = Sign-ins in the last 30 days
-admin-sign-ins = Sign-ins
-admin-failures = Failed attempts
-admin-day = Day (UTC)
-admin-chart-scale = Highest bar: { $count }
-admin-chart-table = Show as a table
-admin-coverage = Enrolment
-admin-coverage-key = Security key
-admin-coverage-code = Other second factor
-admin-health = Health
-admin-health-store = Store
-admin-health-mail = Mail server
-admin-health-up = Working
-admin-health-down = Not working. See the log.
 
-admin-search-label = Name, address or ID
-admin-sort = Sort by
-admin-total =
-    { $count ->
-        [one] { $count } account
-       *[other] { $count } accounts
-    }
-admin-sort-last-sign-in = Last sign-in
-admin-sort-newest = Newest first
-admin-status-active = Active
-admin-status-invited = Invited
-admin-status-disabled = Disabled
-admin-status-not-enrolled = No second factor
-admin-status-has-role = Has a role
-admin-no-accounts = No accounts match.
-admin-release = Release a reserved address
-admin-release-hint = Former addresses stay reserved, so that nobody inherits their access. Releasing one allows a new account with it.
-admin-released = The address was released.
 
-admin-id = ID
-admin-former-addresses = Former addresses
-admin-access = Access
-admin-no-applications = The gate protects no application by name.
-admin-check-url = Check a URL
-admin-check = Check
-admin-unblock = Unlock
-admin-no-factors = The account has no second factor.
-admin-factor-suspended = Suspended
-admin-factor-not-approved = Not approved
-admin-factor-not-confirmed = Not confirmed for the role
-admin-factor-confirmed = Confirmed for the role
-admin-factor-codes-left = Codes left: { $count }
-admin-factor-provider = Claims to be from { $provider }
-admin-token-waiting = Hardware token { $serial } is assigned, but not confirmed yet.
-admin-recovery-link = Issue a recovery link
-    .text = With the link and an email code, the person can add new factors. Verify who they are first.
-admin-recovery-link-label = Recovery link
-admin-recovery-link-issued = Pass on this recovery link
-    .text = It works once, for 24 hours, and is not shown again. Do not send it to the account’s mailbox.
-admin-approve-key = Approve a security key
 admin-fingerprint = Fingerprint
-admin-fingerprint-hint = Ask the person to read it to you. Their Security page shows it once they have added or verified the key. If the account has a role, this also confirms the key for it.
-admin-reset-factors = Remove all factors
-    .text = This also ends all sessions and app passwords. The person then needs a recovery link.
-admin-browser = Browser
-admin-started = Started
-admin-no-sessions = The account has no active session.
-admin-end-sessions = End all sessions
-    .and-tokens = End all sessions and revoke the API tokens
-admin-no-groups = The account is in no group.
-admin-add-group = Add to a group
-admin-remove-group = Remove from a group
-admin-manage = Manage the account
-admin-set-name = Change the name
-admin-set-address = Change the email address
-    .hint = This ends all sessions and app passwords of the account.
 admin-grant-role = Grant a role
     .hint = The role works only with a confirmed key. Ask the person to read its fingerprint to you, now or later.
-admin-role-key = Fingerprint of the key for the role (optional)
-admin-revoke-role = Revoke the role
-    .text = The person loses access to the admin console, and their API tokens stop working.
-admin-disable = Disable the account
-    .text = Sessions, passkeys, app passwords and API keys stop working at once. The account and its history are kept, and its address cannot sign up again.
-admin-enable = Enable the account
-    .text = The person can sign in again, and their API keys work again. Earlier sessions and app passwords stay ended.
-admin-delete = Delete the account
-    .text = This cannot be undone. The audit log keeps its events. For somebody who leaves, disable the account instead.
-admin-all-events = Show all events in the audit log
-admin-reason-none = Nothing prevents this person from signing in.
 admin-reason-disabled = The account is disabled.
-admin-reason-invited = This person has not signed in yet. Their invitation is valid until { $time }.
-admin-reason-invitation-expired = The invitation has expired or was revoked. Invite this person again.
-admin-reason-waits = After failed attempts, the factor { $factor } is blocked until { $time }.
-admin-reason-locked = After 50 failed attempts, the factor { $factor } is locked.
-admin-reason-recovery-link = The account has no usable second factor. Issue a recovery link.
-admin-reason-suspended = Factors are suspended after a report. The person reviews them on their Security page.
-admin-reason-approved-key = Level 3 needs an approved security key. Approve one once the person has added it.
-admin-reason-email-limit = Too many email codes were requested. The next one can be sent at { $time }.
-admin-reason-longer-codes = After many wrong guesses, email codes have 8 digits. Signing in still works.
-admin-reason-second-factor = The portal requires a second factor. The person must add one after signing in.
-admin-reason-no-recovery-codes = All recovery codes are used.
 
-admin-invite-person = Invite a person
-admin-invite-file = Invite from a file
-admin-name-optional = Name (optional)
-admin-user-name-optional = User name (optional)
-admin-user-name-hint = It cannot be changed after the first sign-in. By default, it comes from the email address.
-admin-groups-optional = Groups (optional)
-admin-groups-for-all = Groups for everyone in the file (optional)
-admin-groups-hint = Separate groups with commas.
-admin-invitation-file = CSV file
-    .hint = The first line names the columns: “address”, and optionally “name”, “username”, “groups”, “language”. Exports from Google Workspace and Microsoft Entra work too.
-admin-send-invitation = Send invitation
-admin-send-invitations = Send invitations
-admin-open-invitations = Open invitations
-admin-no-invitations = There are no open invitations.
-admin-resend = Resend
-admin-revoke-invitation = Revoke the invitation
 admin-invited = An invitation was sent to { $address }.
-admin-invitation-revoked = The invitation was revoked.
 admin-invitation-report = Invited: { $invited }. Already invited: { $already_invited }. Already have an account: { $have_account }. Inactive or without an address: { $skipped }.
 
-admin-serial = Serial number
-admin-new-serial = Serial number of the new token
-admin-token-type = Type
-admin-token-assigned-to = Assigned to
-admin-token-unconfirmed = Not confirmed yet
-admin-no-hardware-tokens = There are no hardware tokens yet.
-admin-assign-token = Assign a hardware token
-admin-assign-hint = The person confirms the token with two codes. If somebody else has it, they lose it.
-admin-assign = Assign token
-admin-unassign = Take back
-admin-token-assigned = The token was assigned. The person now adds it as a sign-in method.
-admin-token-unassigned = The token was taken back, and no longer works for that account.
-admin-import-tokens = Import a key file
-admin-key-file = PSKC or CSV file
-    .hint = CSV columns: “serial”, “seed” (hexadecimal), “type”, “digits”, “period”, “counter”. Files from Microsoft Entra, privacyIDEA and Yubico work too.
-admin-file-password = Password (optional)
-    .hint = For an encrypted file: its password, or its transport key in hexadecimal digits.
-admin-import = Import tokens
 admin-token-report = Imported: { $imported }. Already known: { $already_known }. Skipped: { $skipped }.
-admin-enter-token = Enter one token
-admin-seed = Seed
-admin-seed-encoding = Encoding of the seed
-admin-hex = Hexadecimal
-admin-token-totp = Time-based (TOTP), { $seconds } seconds
-admin-token-hotp = Counter-based (HOTP)
-admin-algorithm = Algorithm
-admin-digits = Digits
-admin-add-token = Add token
 
-admin-time = Time
 admin-action = Action
-admin-actor = By
-admin-subject = Concerning
-admin-details = Details
-admin-since = First day (UTC)
-admin-until = Last day (UTC)
-admin-event-count = { $count } times
-admin-event-token = with the API token “{ $name }”
-admin-no-events = There are no events to show.
-admin-export-csv = Export as CSV
-admin-export-json = Export as JSON Lines
-admin-audit-verify = Verify the log
-admin-audit-intact = The audit log is intact. Events checked: { $count }.
 
-admin-api-tokens-intro = A token lets a program use the admin API in your name. It can never do more than your role allows.
-admin-api-tokens-demo = API tokens belong to an account with a role. The demo administrator has no account.
-admin-no-api-tokens = You have no API tokens.
-admin-new-api-token = New token
-admin-create-api-token = Create token
-admin-api-token = API token
-admin-api-token-created = Save this API token
-    .text = It is not shown again. Send it as a bearer token in the Authorization header.
-admin-api-token-revoked = The token was revoked.
-admin-scopes = Scopes
-admin-lifetime = Lifetime
-admin-days = { $count } days
-admin-scope-read = Read accounts, invitations and hardware tokens
-admin-scope-support = Invite, unlock, recover, disable and enable people, and assign hardware tokens
-admin-scope-manage = Choose user names, change groups and addresses, delete accounts, and import hardware tokens
-admin-scope-roles = Revoke roles, and change accounts that have one. A token cannot grant a role.
-admin-scope-audit = Read, export and verify the audit log
 
 admin-refusal-forbidden = You do not have permission to do this.
 admin-refusal-key-not-confirmed = No security key is confirmed for your role.
@@ -2475,9 +2293,18 @@ admin-refusal-ambiguous = Several accounts have or had this address. Use a user 
 admin-refusal-former-address = No account has this address now. To change the account that had it, use its user name or current address.
 admin-refusal-unknown-fingerprint = No key of this account has this fingerprint. Ask the person to read it again.
 admin-refusal-no-invitation = This address has no invitation.
+admin-refusal-never-signed-in = The invitation has not been accepted yet.
+admin-refusal-no-reminder-needed = This person has such a factor already.
 admin-refusal-administrators-invitation = An administrator sent this invitation. You can resend it, but only an administrator can change or revoke it.
 admin-refusal-no-hardware-token = No hardware token has this serial number.
+admin-refusal-choose-person = Choose a person.
+admin-refusal-no-admin-token = You have no such API token. It may have been revoked already.
+admin-refusal-not-token-assignee = This person no longer has the token.
+admin-refusal-token-assigned = This token is assigned to somebody. Take it back first.
 admin-refusal-last-administrator = This is the last administrator. Grant the role to somebody else and confirm their key first.
+admin-refusal-test-email-failed = The test email was not sent: { $reply }
+admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
+admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
 admin-refusal-too-many = An account can have at most 32 groups, 5 hardware tokens and 10 API tokens.
 admin-refusal-invalid-file = Nothing was saved. Correct these problems, then try again:
 admin-refusal-audit-log = The audit log was modified or damaged:
@@ -2539,80 +2366,1296 @@ application-warning-unknown-group = The group { $group } does not exist, so it a
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
 application-warning-opened-path = An earlier rule makes { $path } public for some methods. Put specific paths first.
 admin-applications = Applications
-admin-applications-intro = These applications sign people in with OpenID Connect, or are behind a reverse proxy.
-admin-applications-none = There is no application yet.
-admin-application-everybody = Every account
-admin-application-fresh-within = verified within { $age }
-admin-register-application = Register an application
-admin-register = Register
-admin-save-application = Save the settings
-admin-application-name-hint = People see it when they sign in.
-admin-redirect-uris = Redirect URIs
-    .hint = One per line, exactly as the application sends it. It may call this its callback URL.
-admin-client-kind = Type
-    .confidential = Server, with a secret
-    .public = Browser or native app, with PKCE
-admin-minimum-level = Minimum level
-    .email = 1: email code
-    .code = 2: a second factor
-    .key = 3: a security key or passkey
-admin-who = Groups and people (optional)
-    .hint = One per line: group:staff, ada@example.org or @example.org.
-admin-more-settings = More settings
-admin-fresh = Maximum age of the factor (optional)
-    .hint = For example 10m. The application then gets no refresh tokens.
-admin-post-logout-uris = Post-logout redirect URIs (optional)
-    .hint = Where the application may send people after signing out, one per line.
-admin-backchannel-uri = Back-channel logout URI (optional)
-    .hint = The application is told here when a session ends or loses its access.
-admin-start-url = Start page (optional)
-    .hint = Where the application’s tile leads. By default, the host of the first redirect URI.
-admin-signature = Signature of ID tokens
-admin-application-values = Values for the application
-    .secret = Enter these in the application. The secret is not shown again.
-    .public = Enter these in the application. It has no secret, and must use PKCE.
-admin-issuer = Issuer
-admin-discovery-url = Discovery URL
-admin-client-id = Client ID
-admin-client-secret = Client secret
-admin-endpoints = Endpoints, for applications without discovery
-admin-application-open = Go to its settings
-admin-application-settings = Settings
 admin-application-read-only = This application is defined in a configuration file or by the demo, and cannot be changed here.
-admin-application-changed = The settings were saved.
-admin-application-removed = The application was removed.
-admin-replace-secret = Replace the secret
-    .text = The current secret works until you remove it.
-admin-remove-previous-secret = Remove the previous secret
-    .text = It stops working at once. The application must use the new one by then.
-admin-previous-secret-removed = The previous secret was removed.
-admin-admits = Who may sign in
-    .listed = Only these groups and people
-admin-application-nobody = Nobody
-admin-hosts-or-uris = Hosts or redirect URIs
-admin-last-request = Last request
-admin-application-by-command = Change these with the command “postern apps update” or the admin API.
-admin-application-impact = People who lost access: { $lose }. People who gained access: { $gain }. People who have to add a factor: { $need }.
-admin-application-upcoming-level = This level starts at { $time }. Until then, level { $level } applies. If you choose another, it applies at once.
 admin-group-created = The group { $name } did not exist, and was created.
-admin-remove-application = Remove the application
-    .text = Nobody can sign in to it any more, and its tokens stop working. Its own sessions go on until it ends them.
-admin-last-refusals = Last refusals
-admin-no-refusals = No request was refused in the last 30 days.
-admin-reason = Reason
-admin-preview-claims = Preview a person’s claims
-admin-preview-account = Address or user name
-admin-preview = Preview
 admin-refusal-no-application = There is no such application.
 admin-refusal-application-name = Another application has this name.
 admin-refusal-gate-needs-https = An application behind a proxy needs a public_origin with https, because of the gate’s cookie. For development, see “postern dev-cert”.
 admin-refusal-no-secret = This application has no secret.
 admin-refusal-previous-secret = The application has two secrets. Remove the previous one first.
 admin-refusal-application-changed = Nothing was saved, because the application has been changed since you opened this page. These are its current settings.
+admin-refusal-changed-since-preview = Nothing was saved, because the result would differ from what you were shown. Check it again.
 admin-refusal-no-previous-secret = The application has no previous secret.
 admin-refusal-no-group = There is no group { $name }. Check the name, or create the group first.
+admin-refusal-no-group-chosen = Choose a group.
+admin-refusal-group-deleted = This group no longer exists.
 admin-refusal-group-name = The group { $name } exists already.
 admin-refusal-group-in-use = Applications admit this group: { $applications }. Change them first.
 admin-refusal-group-in-file = A configuration file names the group { $name }. Change the file first.
 admin-refusal-too-many-groups = There can be at most { $count } groups.
 admin-refusal-too-many-applications = At most { $count } applications can be registered.
+
+## Console: frame and components
+
+console-title = Admin console
+console-your-applications = Your applications
+console-leave = Leave the console
+console-overview = Overview
+console-people = People
+console-groups = Groups
+console-applications = Applications
+console-audit-log = Audit log
+console-hardware-tokens = Hardware tokens
+console-api-tokens = API tokens
+console-settings = Settings
+console-breadcrumb = Breadcrumb
+console-tabs = Sections
+console-cancel = Cancel
+console-search = Search
+console-remove-filter = { $name }: remove this filter
+console-first-page = First page
+console-next = Next
+console-more = More
+console-actions = Actions
+console-name = Name
+console-edit = Edit
+console-save = Save
+console-show-all = Show all
+console-never = Never
+console-copy = Copy: { $name }
+console-copied = Copied
+console-not-copied = Not copied. Select the text.
+console-level-email = Email
+console-level-second-factor = Second factor
+console-level-passkey = Passkey
+
+## Console: overview
+
+console-overview-add-application = Add application
+console-overview-show-people = Show people
+console-to-overview = Go to the overview
+console-cannot-show = This page cannot be shown
+console-finish-setting-up = Finish setting up
+console-steps-done = { $done } of { $total } done
+console-step-test-email = Send a test email
+console-step-application = Add an application
+console-step-invite = Invite people
+console-step-administrator = Add a second administrator
+console-step-backups = Schedule backups
+    .hint = To schedule backups, set backup.dir in the configuration and restart Postern.
+console-hide-checklist = Hide the checklist
+console-checklist-hidden = The checklist is now hidden for all administrators.
+console-percent = { $percent }%
+console-figure-active = Active people
+    .invited =
+        { $count ->
+            [0] No open invitations
+            [one] { $number } more invited
+           *[other] { $number } more invited
+        }
+console-figure-passkey = Have a passkey
+    .share =
+        { $count ->
+            [one] { $part } of { $number } person
+           *[other] { $part } of { $number } people
+        }
+console-figure-sign-ins = Sign-ins in { $count } days
+console-figure-passkey-applications =
+    { $count ->
+        [0] None needs a passkey
+        [one] { $count } needs a passkey
+       *[other] { $count } need a passkey
+    }
+console-sign-in-count =
+    { $count ->
+        [one] { $number } sign-in
+       *[other] { $number } sign-ins
+    }
+console-failed-attempts =
+    { $count ->
+        [one] { $number } failed attempt
+       *[other] { $number } failed attempts
+    }
+console-daily-sign-ins = Daily sign-ins
+console-last-days = Last { $count } days
+console-no-sign-ins = Nobody has signed in during this time
+console-series-signed-in = Signed in
+console-series-failed = Failed
+console-show-table = Show as table
+console-show-chart = Show as chart
+console-day-utc = Day (UTC)
+console-chart-summary = Bar chart by day. In total: { $sign_ins }, { $failures }.
+console-enrolment = Enrolment
+    .note =
+        { $count ->
+            [one] Strongest method of { $number } active person
+           *[other] Strongest method of { $number } active people
+        }
+    .nobody = Nobody is active yet
+    .passkey = Resists phishing
+    .second-factor = App or hardware token
+    .email = No second factor
+console-health = Health
+console-health-up = Working
+console-health-down = Not working
+console-health-on-day = on { $day }
+console-health-storage = Storage
+console-health-email = Email
+    .sent = Sent { $when }
+    .none = None sent in 24 hours
+console-health-audit-log = { $percent }% of its limit
+console-health-backups = Backup
+    .made = Made { $when }
+    .none = None yet
+    .unscheduled = Not scheduled
+console-attention = Needs attention
+    .none = Nothing needs attention
+console-some-people =
+    { $count ->
+        [0] { $names }
+        [one] { $names } and { $number } other
+       *[other] { $names } and { $number } others
+    }
+console-problem-store = Storage is not working
+    .text = It may be full or read-only. The server’s log has the reason.
+console-problem-mail = The mail server is not working
+    .text = Sign-in codes and invitations are not being sent.
+    .action = Check the mail server
+console-problem-rejected =
+    { $count ->
+        [one] An invitation was rejected
+       *[other] { $number } invitations were rejected
+    }
+    .correct = Correct the address
+    .reply = See the mail server’s reply
+console-problem-not-enrolled =
+    { $count ->
+        [one] { $number } person has no second factor
+       *[other] { $number } people have no second factor
+    }
+    .action = Send a reminder
+console-problem-administrator = There is only one administrator
+    .text = If they lose their passkey, only the command line can help.
+    .choose = Choose another
+    .unconfirmed = The role of { $name } needs a confirmed key.
+    .confirm = Confirm a key
+console-problem-backup = There is no backup yet
+    .hours = The last backup is { $count } hours old
+    .days = The last backup is { $count } days old
+    .text = Search the server’s log for “backup failed”.
+console-problem-audit-log = The audit log is near its limit
+    .text = The oldest events are dropped at the limit. Raise audit.max_bytes to keep more.
+    .redis = The oldest events are dropped at the limit. Raise the maxmemory of Redis to keep more.
+    .action = Export events
+
+## Console: people
+
+console-people-search = Search by name or email
+console-people-export = Export
+console-people-all = All
+console-people-status = Status
+    .active = Active
+    .invited = Invited
+    .disabled = Disabled
+    .not-enrolled = No second factor
+    .has-role = Has a role
+    .rejected = Invitation rejected
+console-people-group = Group
+console-people-level = Level
+console-people-in-group = Group: { $name }
+console-people-at-level = Level: { $name }
+console-people-sort = Sort by name
+    .address = Sort by email
+    .status = Sort by status
+    .level = Sort by level
+    .last-sign-in = Sort by last sign-in
+    .newest = Newest first
+console-people-email = Email
+console-people-level-or-invitation = Level or invitation
+console-people-last-sign-in = Last sign-in
+console-people-valid-until = Valid until { $day }
+console-people-expired-on = Expired on { $day }
+console-people-invitation-revoked = Revoked
+console-people-total =
+    { $count ->
+        [one] { $count } person
+       *[other] { $count } people
+    }
+console-people-range = { $first } to { $last } of { $count } people
+console-people-none = No people yet
+    .text = People appear here as soon as they are invited.
+console-people-no-match = Nobody matches
+    .button = Show everybody
+console-people-actions-for = Actions for { $name }
+console-people-open = Show details
+console-people-selection = Selection
+console-people-select = Select { $name }
+console-people-select-all = Select all { $count }
+console-people-selected = { $count } selected
+console-people-clear-selection = Clear selection
+console-bulk-add-group = Add to group
+    .question =
+        { $count ->
+            [one] Add { $count } person to { $group }?
+           *[other] Add { $count } people to { $group }?
+        }
+    .question-any =
+        { $count ->
+            [one] Add { $count } person to a group?
+           *[other] Add { $count } people to a group?
+        }
+    .text = They get access to the applications that admit the group.
+    .summary =
+        { $count ->
+            [one] { $count } person was added to { $group }.
+           *[other] { $count } people were added to { $group }.
+        }
+    .result = Added
+console-bulk-remove-group = Remove from group
+    .question =
+        { $count ->
+            [one] Remove { $count } person from { $group }?
+           *[other] Remove { $count } people from { $group }?
+        }
+    .question-any =
+        { $count ->
+            [one] Remove { $count } person from a group?
+           *[other] Remove { $count } people from a group?
+        }
+    .text = They lose access to the applications that admit them only through this group.
+    .summary =
+        { $count ->
+            [one] { $count } person was removed from { $group }.
+           *[other] { $count } people were removed from { $group }.
+        }
+    .result = Removed
+console-bulk-resend = Resend invitation
+    .question =
+        { $count ->
+            [one] Resend the invitation to { $count } person?
+           *[other] Resend the invitation to { $count } people?
+        }
+    .text = The new link is valid for 7 days. Earlier links stop working.
+    .summary =
+        { $count ->
+            [one] An invitation is on its way to { $count } person.
+           *[other] An invitation is on its way to { $count } people.
+        }
+    .result = Invitation on its way
+console-bulk-revoke = Revoke invitation
+    .question =
+        { $count ->
+            [one] Revoke the invitation of { $count } person?
+           *[other] Revoke the invitations of { $count } people?
+        }
+    .text = They lose their groups, and cannot sign in until they are invited again.
+    .summary =
+        { $count ->
+            [one] The invitation of { $count } person was revoked.
+           *[other] The invitations of { $count } people were revoked.
+        }
+    .result = Revoked
+console-bulk-remind = Send reminder
+    .question =
+        { $count ->
+            [one] Remind { $count } person to add a second factor?
+           *[other] Remind { $count } people to add a second factor?
+        }
+    .text = They get an email that asks them to add a passkey or an authenticator app.
+    .summary =
+        { $count ->
+            [one] A reminder is on its way to { $count } person.
+           *[other] A reminder is on its way to { $count } people.
+        }
+    .result = Reminder on its way
+console-bulk-disable = Disable
+    .question =
+        { $count ->
+            [one] Disable { $count } person?
+           *[other] Disable { $count } people?
+        }
+    .text = They are signed out and cannot sign in. Their app passwords, tokens and invitations stop working. Their methods and groups are kept, so you can enable them again.
+    .summary =
+        { $count ->
+            [one] { $count } person was disabled.
+           *[other] { $count } people were disabled.
+        }
+    .result = Disabled
+console-bulk-choose-group = Choose a group
+console-bulk-no-groups = Create a group first
+console-bulk-affected = People affected
+console-bulk-skipped =
+    { $count ->
+        [one] { $count } person skipped
+       *[other] { $count } people skipped
+    }
+    .already-member = Already in the group.
+    .not-member = Not in the group.
+    .disabled = The account is disabled.
+    .accepted = Has accepted the invitation.
+    .revoked = The invitation was revoked.
+    .own-account = This is your own account.
+    .has-role = Has a role, so only an administrator can do this.
+console-bulk-remaining = Still to follow: { $count }. You can continue with them after this step.
+console-bulk-nothing-to-do = This would change nothing for these people.
+console-bulk-nothing-changed = Nothing was changed.
+console-bulk-nobody = Nobody is selected
+    .text = Select people in the list, then choose an action
+console-bulk-result = Result
+console-bulk-back = Back to people
+console-bulk-continue = Continue with the others
+console-invite = Invite people
+    .button = Send invitation
+console-invite-again = Invite again
+console-invite-address = Email address
+console-invite-name = Name (optional)
+console-invite-user-name = User name (optional)
+    .hint = It cannot be changed after the first sign-in. By default, it comes from the email address.
+console-invite-language = Language of the email
+console-invite-many = More than a few?
+    .text = Invite everybody in a file at once. You see a preview first.
+console-release = Release a reserved address
+    .question = Did somebody else have the address?
+    .text = Former addresses stay reserved, so that nobody inherits their access.
+    .warning = A new account can then have the address. Applications that identify people by their address may give it the data of the former owner.
+    .done = { $address } was released.
+console-import = Import CSV
+    .preview = Preview
+    .question =
+        { $count ->
+            [one] Invite { $count } person?
+           *[other] Invite { $count } people?
+        }
+    .lede = Nothing has been saved or sent yet.
+    .send =
+        { $count ->
+            [one] Send { $count } invitation
+           *[other] Send { $count } invitations
+        }
+console-import-file = CSV file
+    .hint = Up to 10,000 people, saved as UTF-8.
+console-import-groups = Groups for everyone in the file
+console-import-format = What the file looks like
+    .columns = The first line names the columns: “email”, and optionally “name” and “language”.
+    .all-columns = The first line names the columns: “email”, and optionally “name”, “groups”, “username” and “language”.
+    .exports = Exports from Google Workspace and Microsoft Entra work as they are.
+console-import-nobody = Nobody to invite
+    .button = Choose another file
+console-import-counts = New: { $new }. Invited before: { $again }.
+console-import-new = New
+console-import-again = Invited before
+console-import-new-groups = Groups that will be created
+console-import-removed-groups = Groups that invited people will lose
+console-import-ignored-columns = Ignored columns
+console-import-already-invited =
+    { $count ->
+        [one] { $count } person has this invitation already.
+       *[other] { $count } people have this invitation already.
+    }
+
+## Console: a person
+
+console-person = Person
+console-person-state = Active
+    .invited = Invited
+    .disabled = Disabled
+console-person-never-signed-in = Never signed in
+console-person-last-active = Last active { $time }
+console-person-details = Details
+    .created = Created
+    .inviter = Invited by
+    .former-addresses = Former addresses
+    .id = ID
+console-person-no-groups = In no group
+console-person-can-sign-in = { $name } can sign in.
+    .passkey = They have a passkey.
+    .key = They use an email code and a second factor.
+    .second-factor = They have a second factor, but no passkey.
+    .email = They have no second factor.
+    .recovery-code = They have only recovery codes left.
+    .trusted-browser = Only a trusted browser works.
+    .recovery-link = Only the recovery link works.
+console-person-may-have-trouble = { $name } may have trouble signing in.
+    .works = What can still work: { $methods }.
+console-person-cannot-sign-in = { $name } cannot sign in.
+console-person-method = passkey
+    .second-factor = email code with a second factor
+    .recovery-code = recovery code
+    .trusted-browser = trusted browser
+    .email = email code
+    .recovery-link = recovery link
+    .invitation = invitation
+console-person-check-mail = Check the mail server
+console-reason-disabled = The account is disabled.
+console-reason-invited = The invitation is valid until { $time }.
+console-reason-invitation-expired = The invitation has expired.
+console-reason-invitation-revoked = The invitation was revoked.
+console-reason-waits = After wrong attempts, “{ $method }” is blocked until { $time }.
+console-reason-locked = After 50 wrong attempts, “{ $method }” is locked.
+console-reason-recovery-link-needed = No second factor is left that works, so they need a recovery link.
+console-reason-recovery-link-issued = A recovery link is valid until { $time }.
+console-reason-suspended = Methods are suspended after “This wasn’t me”. The person reviews them on their Security page.
+console-reason-unsupported = This installation no longer supports “{ $method }”.
+console-reason-damaged = The stored data of “{ $method }” is damaged. Remove this method.
+console-reason-other-host = “{ $method }” works only at the portal’s former host, { $host }.
+console-reason-cloned = A security key was refused because there may be a copy of it. Replace the key.
+console-reason-approved-key = Applications that need a passkey stay closed until a new key is added and approved.
+console-reason-role-key = Their role works only once a key is confirmed for it.
+console-reason-address-not-verified = An operator set this address. No application opens until the person enters an email code sent to it.
+console-reason-second-factor = The portal requires a second factor, which they must add first.
+console-reason-no-recovery-codes = All recovery codes are used.
+console-reason-longer-codes = After many wrong guesses, email codes have 8 digits.
+console-reason-limit = Too many codes were requested for this address. A new browser gets none until { $time }.
+    .portal = The portal has reached its hourly email limit. A new browser gets no code until { $time }.
+    .browser = One of their browsers requested too many codes, and gets none until { $time }.
+    .network = The network of their last sign-in requested too many codes. A new browser there gets none until { $time }.
+console-reason-sessions = The network of their last sign-in started too many sessions, and must wait until { $time }.
+console-reason-mail-down = No email can be sent, because the mail server is not working: { $reply }
+console-reason-email-rejected = The mail server rejected the last email to this address: { $reply }
+console-reason-email-delayed = The last email to this address could not be sent yet: { $reply }
+console-reason-email-expired = The last email to this address could not be sent in time.
+console-reason-store = Sign-ins can fail for everybody, because the store has a problem: { $problem }
+console-person-methods = Sign-in methods
+    .none = No second factor
+console-person-assign-token = Assign hardware token
+console-person-token = Hardware token { $serial }
+    .waiting = Assigned, but not confirmed by the person yet
+console-person-recovery-codes = Recovery codes
+    .left = { $count } left
+console-person-factor = Added on { $time }
+    .provider = Claims to be from { $provider }
+    .suspended = Suspended
+    .not-approved = Not approved
+    .confirmed = Confirmed for the role
+    .not-confirmed = Not confirmed for the role
+console-person-applications = Can open { $allowed } of { $total }
+    .none = No applications yet
+    .name = Application
+    .level = Required level
+    .access = Access
+console-person-allowed = Allowed
+    .public = Public
+    .everyone = Allowed for every account
+    .through = Allowed through { $group }
+    .address = Allowed by email address
+    .domain = Allowed through the domain { $domain }
+console-person-refused = Not among those admitted
+    .group = Not in { $group }
+    .groups = Not in { $groups } or { $last }
+    .no-rule = No rule covers the URL
+    .disabled = Account disabled
+console-person-needs = Needs a second factor
+    .passkey = Needs a passkey
+    .email = Needs an email code first
+    .factor-from = Needs a second factor from { $day }
+    .passkey-from = Needs a passkey from { $day }
+console-person-check-url = Check a URL
+    .hint = Behind a reverse proxy, a path can have its own rule.
+    .button = Check
+console-person-devices = Devices
+    .none = Not signed in anywhere
+console-person-programs = Access for programs
+    .api-token = API token “{ $name }”
+    .app-passwords = App passwords: { $count }
+console-person-activity = Activity
+    .recent = Recent activity
+    .none = No activity yet
+    .audit-log = Open in the audit log
+    .hint = This is the person’s own activity log. Opened applications and changes to groups are in the audit log.
+console-person-unlock = Unlock
+    .done = The wrong attempts of { $name } were reset.
+console-person-remind = Send reminder
+    .done = A reminder is on its way to { $address }.
+console-person-resend = Resend invitation
+    .done = A new invitation is on its way to { $address }.
+console-person-invite-again = Invite again
+console-person-revoke-invitation = Revoke invitation
+    .question = Revoke the invitation of { $name }?
+    .text = Its link stops working. The person cannot sign in until they are invited again.
+    .done = The invitation of { $name } was revoked.
+console-person-remove-factor = Remove
+    .question = Remove “{ $method }” from { $name }?
+    .kept = They keep: { $methods }.
+    .last-key = This is their last approved key. Applications that need a passkey stay closed until a new key is approved.
+    .role = Their role stops working until another key is confirmed for it.
+    .text = Sessions that used this method end, and no browser stays trusted. The person is told by email.
+    .done = “{ $method }” was removed from { $name }.
+console-person-only-factor = This is the only second factor of { $name }. Without it, they cannot sign in until you issue a recovery link.
+    .with-codes = This is the only second factor of { $name }. Without it, they need a recovery code or a recovery link to sign in.
+console-person-locked-out = Afterwards, { $name } cannot sign in until you issue a recovery link.
+console-person-reset-factors = Remove all methods
+    .question = Remove all sign-in methods of { $name }?
+    .methods = This removes: { $methods }.
+    .done = All sign-in methods of { $name } were removed.
+console-person-access-ends = All sessions and app passwords end.
+console-person-sign-out = Sign out
+    .question = Sign { $name } out of { $device }?
+    .text = The device was last used from { $network }. Its session ends, and it is not trusted any more.
+    .applications = It loses access to { $names }.
+    .done = The device of { $name } was signed out.
+console-person-end-sessions = Sign out everywhere
+    .question = Sign { $name } out everywhere?
+    .text = All sessions end, and no browser stays trusted. Sign-in methods and app passwords keep working.
+    .tokens = API tokens that are revoked
+    .done = { $name } was signed out everywhere.
+console-person-disable = Disable
+    .question = Disable { $name }?
+    .text = They cannot sign in any more. Their sessions, app passwords and API keys stop working at once.
+    .invited = Their invitation is revoked.
+    .kept = The account keeps its methods, groups and history, and you can enable it again. Its address cannot sign up again.
+    .done = { $name } was disabled.
+console-person-enable = Enable
+    .question = Enable { $name }?
+    .text = They can sign in again, and their API keys work again. Earlier sessions and app passwords stay ended.
+    .invited = They have never signed in, so they then need a new invitation.
+    .done = { $name } was enabled.
+console-person-delete = Delete account
+    .question = Delete the account of { $name }?
+    .warning = This cannot be undone. For somebody who leaves, disable the account instead.
+    .text = The account is deleted with its methods, groups and sessions, and its API keys are suspended. The audit log keeps its events.
+    .done = The account of { $name } was deleted.
+console-person-own-account = This is your own account.
+console-person-loses-applications = They lose access to { $names }.
+console-person-loses-groups = They are removed from { $names }.
+console-person-loses-api-tokens = { $count ->
+            [one] Their API token is revoked.
+           *[other] Their { $count } API tokens are revoked.
+        }
+console-person-loses-issued = The open invitations and recovery links that they issued stop working.
+console-person-and-more = { $names } and { $count } more
+console-person-recovery = Issue recovery link
+    .question = Issue a recovery link for { $name }?
+    .warning = First verify who is asking, for example in a video call.
+    .text = With the link and an email code, { $name } can sign in once and add a new method. That ends their other sessions and app passwords.
+    .lost = Lost methods to remove
+    .lost-hint = They stop working now, and so do the sessions that used them.
+console-person-recovery-link = Recovery link
+    .title = Pass this link on to { $name }
+    .text = It works once, for 24 hours, and is not shown again. Do not send it to the account’s mailbox.
+    .removed = Removed: { $methods }.
+    .back = Back to { $name }
+console-person-edit = Edit details
+console-person-set-name = Change name
+    .hint = Without a name, the user name is shown.
+    .done = The name is now { $name }.
+    .removed = The name was removed.
+console-person-set-address = Change email address
+    .label = New email address
+    .hint = This signs { $name } out everywhere and ends their app passwords. No application opens until they enter a code sent to the new address.
+    .invited = An invitation that is still valid is sent to the new address, and its earlier link stops working.
+    .done = The address of { $name } is now { $address }.
+console-person-set-groups = Change groups
+    .link = Change
+    .hint = Groups decide which applications the person can open.
+    .unchanged = The groups of { $name } are unchanged.
+    .joined = { $name } was added to { $joined }.
+    .left = { $name } was removed from { $left }.
+    .both = { $name } was added to { $joined } and removed from { $left }.
+console-person-role = Role
+    .none = None
+    .help-desk = Invites, unlocks, recovers and disables people who have no role.
+    .auditor = Reads everything, including the audit log, and changes nothing.
+    .administrator = Can do everything, including granting roles.
+console-person-grant-role = Grant role
+    .change = Change role
+    .key = Fingerprint of their key (optional)
+    .hint = A role works only with a confirmed key. Ask the person to read its fingerprint to you, now or later.
+    .replaces = A change to another role than administrator also ends the open invitations and recovery links that the person issued.
+    .done = { $name } now has the role “{ $role }”.
+console-person-revoke-role = Revoke role
+    .question = Revoke the role of { $name }?
+    .text = They lose access to the admin console.
+    .done = The role of { $name } was revoked.
+console-person-approve-key = Approve key
+    .text = An approved key opens the applications that need a passkey.
+    .with-role = An approved key opens the applications that need a passkey. It is also confirmed for the person’s role.
+    .hint = Ask { $name } to read it to you. Their Security page shows it once they have added or verified the key.
+    .done = The key of { $name } was approved.
+
+## Console: email and settings
+
+console-last-email = Last email
+console-email-none = None recorded for this address.
+console-email-send-test = Send test
+console-email-sent-ago = Sent { $ago }
+console-email-sent-on = Sent on { $day }
+console-email-waiting = Waiting to be sent
+console-email-rejected = Rejected: { $reply }
+console-email-expired = Could not be sent
+console-email-status = Accepted by the mail server
+    .retrying = Not sent yet, trying again
+    .rejected = Rejected by the mail server
+console-email-kind = Notification
+    .code = One-time code
+    .invitation = Invitation
+    .reminder = Reminder
+    .api-key = API key
+    .test = Test email
+console-test-email-send = Send test email
+console-test-email-to = Recipient
+console-test-email-sent = The mail server accepted a test email to { $address }. If it does not arrive, check the spam folder and the mail server’s log.
+console-test-email-in-outbox = The test email is in the demo’s outbox.
+console-settings-intro = To change a setting, edit the configuration file or its environment variable, and restart Postern.
+console-settings-not-set = Not set
+console-settings-yes = Yes
+console-settings-no = No
+console-settings-working = Working
+console-settings-mail-server = Mail server
+console-settings-mail-state = Nothing sent in the last 24 hours
+    .failing = Emails cannot be sent
+    .demo = None: the demo shows emails in its outbox
+console-settings-last-sent = Last sent
+console-settings-last-test = Test passed
+console-settings-store = Storage
+    .down = Not responding
+    .embedded = Embedded store
+console-settings-portal = Portal
+    .name = Name
+    .origin = Address
+    .support = Support contact
+console-settings-email = Email
+    .sender = Sender
+    .limit = Rate limit
+    .network-limit = Rate limit per network
+    .per-hour = { $count } an hour
+    .no-limit = None
+console-settings-accounts = Accounts
+    .sign-up = Who can sign up
+    .open = Anybody
+    .closed = Only invited people
+    .listed = Invited people, and { $list }
+    .domains = Email domains
+    .address-change = Can change own address
+    .deletion = Can delete own account
+    .unused = Delete if unused
+console-settings-sign-in = Sign-in
+    .second-factor = Second factor required
+    .idle = Idle timeout
+    .lifetime = Longest session
+    .trust = Trusted browsers
+console-settings-history = Retention
+    .activity = Account activity
+    .audit-size = Audit log size limit
+    .bytes = { $count } bytes
+    .mebibytes = { $count } MiB
+console-settings-features = Optional features
+    .walkthrough = Walkthrough
+    .vault = Vault
+    .quorum = Quorum
+    .clients = MFA API
+    .off = Off
+    .accounts = People with an account
+    .everyone = Anybody
+
+## Console: groups and pickers
+
+console-no-groups = No groups yet
+console-search-groups = Search groups
+console-choose-from-groups = { $count ->
+    [one] Show 1 more group
+   *[other] Choose from { $count } groups
+    }
+console-picker-search = Search by name or email
+console-picker-nobody = Nobody matches this search.
+console-picker-first = Showing { $shown } of { $total }. Search to find the others.
+console-picker-invited = Invited
+console-picker-disabled = Disabled
+console-picker-has-role = Has a role
+console-group = Group
+console-groups-intro = Put people in a group, then let the group open applications.
+console-no-matching-groups = No group matches this search.
+console-group-count = { $count ->
+        [one] { $count } group
+       *[other] { $count } groups
+    }
+console-group-description = Description
+    .optional = Description (optional)
+console-group-members = Members
+console-group-member-count = { $count ->
+        [one] { $count } member
+       *[other] { $count } members
+    }
+console-group-member-email = Email
+console-group-member-status = Status
+console-group-member-active = Active
+console-group-no-members = This group has no members.
+console-group-in-people = Show under People
+console-group-no-applications = No applications
+console-group-opens = Applications that it opens
+console-group-opens-nothing = No application names this group. Access is set on each application’s page.
+console-group-some-paths = Some paths
+console-group-add-people = Add people
+console-group-already-member = Member
+console-group-continue = Continue
+console-group-remove = Remove
+    .described = Remove { $name } from the group
+console-new-group = New group
+console-create-group = Create group
+console-group-created = The group { $name } was created.
+console-group-name-hint = Up to 32 letters from a to z, digits, dots, dashes and underscores. No spaces.
+console-edit-group = Edit group
+console-group-rename-warning = Applications see this name. If you change it, also change it in those that grant rights by it. Members and access rules in Postern are kept.
+console-group-in-file = A configuration file names this group. To rename or delete it, change the file first.
+console-group-saved = The group { $name } was saved.
+console-group-renamed = The group { $old } was renamed to { $name }.
+console-group-delete = Delete
+console-delete-group = Delete group
+    .question = Delete the group { $name }?
+    .impossible = The group { $name } cannot be deleted yet
+    .unused = It has no members, and no application names it.
+    .members = { $count ->
+        [one] { $count } person loses this group:
+       *[other] { $count } people lose this group:
+    }
+    .effect = Its members can still open the same applications, but lose any rights that an application grants by the group’s name. This cannot be undone.
+console-group-more-members = { $count ->
+        [one] and { $count } other
+       *[other] and { $count } others
+    }
+console-group-in-use = These applications admit the group. Remove it from their rules first.
+console-group-back = Back to the group
+console-group-deleted = The group { $name } was deleted.
+
+## Console: applications
+
+console-app = Application
+console-app-openid = OpenID Connect
+    .hint = The application has a setting for single sign-on, OIDC or OAuth.
+console-app-proxy = Reverse proxy
+    .hint = nginx, Caddy, Traefik or HAProxy checks each request. The application needs no change.
+    .not-ready = This needs a public_origin with https, and the application’s domain in gate.cookie_domains. Change these settings, then restart Postern.
+console-app-source =
+    .config-file = Configuration file
+    .rules-file = Rules file
+    .demo = Demo
+console-app-none = No applications yet
+    .text = Applications sign people in with OpenID Connect, or are behind a reverse proxy.
+console-app-search = Search name or address
+console-app-search-people = Search people
+console-app-no-match = Nothing matches
+console-app-range = { $first } to { $last } of { $total }
+console-app-filter =
+    .all = All
+    .warnings = With warnings
+console-app-warnings =
+    { $count ->
+        [one] { $count } warning
+       *[other] { $count } warnings
+    }
+console-app-column =
+    .address = Address
+    .who = Who
+    .level = Level
+    .email = Email
+    .reaches = Best method
+    .access = Access
+console-app-last-request = Last request
+    .label = Last request:
+console-app-no-request = No request yet
+console-app-no-recent-request = No recent request
+console-app-connected = Connected
+console-app-connection = Connection
+console-app-activity = Activity
+console-app-open = Open
+console-app-edit = Edit settings
+console-app-add = Add application
+    .lede = How does it connect?
+console-app-added-proxy = { $name } was added. It is protected once your proxy has the configuration below.
+console-app-added-openid = { $name } was added. Enter these values in the application.
+console-app-optional = { $label } (optional)
+console-app-name-hint = People see it when they sign in.
+console-app-description = Description
+    .hint = Shown on the application’s tile.
+console-app-start-page = Start page
+    .hint = Where the tile leads. By default, the application’s first host.
+console-app-hosts = Hosts
+    .hint = One per line. A host that you remove admits nobody.
+console-app-hosts-within = One per line, without https://, and within { $domains }.
+console-app-host-removed = { $host } admits nobody now.
+console-app-redirect-uris = Redirect URIs
+    .hint = One per line, exactly as the application sends it. It may call this its callback URL.
+console-app-allow-http = Allow http on a private network
+    .hint = Authorisation codes then travel unencrypted.
+console-app-client-type = Type
+    .confidential = Server
+    .confidential-hint = Keeps a client secret. Right for most applications.
+    .public = Browser or native app
+    .public-hint = Has no secret, and uses PKCE.
+console-app-post-logout-uris = Post-logout redirect URIs
+    .hint = Where the application may send people after signing out, one per line.
+console-app-backchannel-uri = Back-channel logout URI
+    .hint = The application is told here when a session ends or loses its access.
+console-app-algorithm = Signature of ID tokens
+console-app-refresh-lifetime = Lifetime of refresh tokens
+console-app-save = Save settings
+console-app-saved = The settings were saved.
+console-app-values = Values for the application
+console-app-issuer = Issuer
+console-app-discovery = Discovery URL
+console-app-client-id = Client ID
+console-app-scopes = Scopes
+    .granted = Always granted scopes
+console-app-endpoints = Endpoints
+    .hint = For applications without discovery.
+console-app-secret = Client secret
+    .hidden = Shown only once.
+    .none = None. The application must use PKCE.
+    .once = Copy the secret now. It is not shown again.
+console-app-done = Done
+console-app-replace-secret = Replace secret
+    .both = You get a new secret. The current one keeps working, so no sign-in fails.
+    .then = Enter the new secret in the application, then remove the previous one here.
+console-app-replace-secret-question = Replace the secret of { $name }?
+console-app-secret-replaced = { $name } has a new secret. The previous one works until you remove it.
+console-app-remove-secret = Remove previous secret
+    .done = The previous secret was removed.
+console-app-remove-secret-question = Remove the previous secret of { $name }?
+console-app-remove-secret-text = It stops working at once. If { $name } still uses it, nobody can sign in there until it has the new one.
+console-app-portal-address = Postern’s address
+console-app-header =
+    .id = Header with the person’s ID
+    .email = Header with the person’s email address
+console-app-configuration = Configuration to paste
+    .hint = The first lines of each file say where it goes, and what to add for each application.
+console-app-proxy-checks = Before you rely on it
+    .trusted = Add the proxy’s IP address to trusted_proxies.
+    .address = The files reach Postern over plain HTTP. Change its address if the proxy runs on another machine or in a container.
+    .direct = Make the application reachable only through the proxy. With direct access, anybody can pose as any person.
+    .hosts = Serve it only on its own hosts, or the rules of another host can open it.
+console-app-refusals = Recent refusals
+    .none = No request was refused in the last 30 days.
+console-app-reason =
+    .passkey = Needs a passkey
+    .second-factor = Needs a second factor
+    .not-admitted = Not admitted
+    .email-code = Needs an email code first
+    .fresh = Needs a recent verification
+    .no-rule = No rule covers the request
+    .ambiguous-path = The path is ambiguous
+console-app-events = Latest events
+console-app-open-audit-log = Open in the audit log
+console-app-nobody = Nobody is admitted
+console-app-path-rules-differ = Path rules can admit other people.
+console-app-check = Check access
+    .lede = What happens if a person signs in with their strongest method.
+    .person = Person
+    .url = URL
+    .button = Check
+    .profile = Show person
+    .invited = They have not accepted their invitation.
+console-app-check-person = Check access: { $name }
+console-app-can-open = { $name } can open it.
+console-app-cannot-open-yet = { $name } cannot open it yet.
+console-app-cannot-open = { $name } cannot open it.
+console-app-claims = Claims
+    .hint = What the application learns if it asks for all scopes.
+console-app-delete = Delete application
+    .tokens = Nobody can sign in to it any more, and its tokens stop working. Its own sessions go on until it ends them.
+    .final = Its rules and settings cannot be brought back. Its events stay in the audit log.
+console-app-delete-question = Delete { $name }?
+console-app-delete-hosts = Your proxy will refuse every request to { $hosts }.
+console-app-delete-people =
+    { $count ->
+        [one] { $count } person loses access
+       *[other] { $count } people lose access
+    }
+console-app-deleted = { $name } was deleted.
+console-app-invited = Invited
+console-app-request-refused = Request refused
+console-app-invalid = Check “{ $label }”. { $expectation }
+
+## Console: who may open an application
+
+console-access-who-can-open = Who can open it
+console-access-title = Who can open { $name }
+console-access-initial-hint = You can add single people later.
+console-access-admitted = { $count ->
+    [0] No active person is admitted.
+    [one] { $count } active person is admitted.
+   *[other] { $count } active people are admitted.
+    }
+console-access-everyone = Every account
+console-access-domain = Everyone at { $domain }
+console-access-nobody = Nobody
+console-access-anyone = Anyone
+    .hint = Public, without a sign-in.
+console-access-add-person = Add a person
+console-access-search = Name, email address or domain
+console-access-found = People who match “{ $search }”
+console-access-whole-domain = Whole domain
+console-access-chosen = Already chosen
+console-access-required-level = Required level
+console-access-level = Level
+    .email = A code by email.
+    .second-factor = Also an app or token.
+    .passkey = Resists phishing.
+console-access-can-meet = { $count } of { $total } can meet this.
+console-access-fresh = Ask to verify again
+    .never = Not during a session
+console-access-after = Every { $age }
+console-access-within = verified within { $age }
+console-access-rules = Path rules
+    .hint = The first rule that matches applies.
+console-access-path = Path
+    .hint = Such as /admin. The rule also covers everything below it.
+console-access-who = Who
+console-access-all-paths = All paths
+console-access-other-paths = All other paths
+console-access-no-sign-in = No sign-in
+console-access-add-rule = Add rule
+console-access-new-rule = Add a path rule
+console-access-edit-rule = Edit the rule for { $path }
+console-access-remove-rule = Remove rule
+console-access-admits-chosen = Chosen people
+    .hint = Only those selected below.
+console-access-same = Same as { $name }
+    .hint = Also when that changes.
+console-access-groups-and-people = Groups and people
+    .hint = Only for “Chosen people”.
+console-access-methods = HTTP methods
+    .hint = If none is selected, the rule covers all.
+console-access-position = Position
+console-access-position-before = Before { $path }
+console-access-position-last = Last
+console-access-invalid-path = Enter a path that begins with a slash, such as /admin. Wildcards and escapes are not supported.
+console-access-contradiction = The choices contradict each other. Select groups and people only with “Chosen people”. A path for anyone has no level or verification of its own.
+console-access-too-many = Select up to { $count } groups, people and valid domains.
+console-access-invalid-date = Enter a start date in the future, or choose “Now”.
+console-access-review = Review changes
+    .hint = You will see who is affected before anything is saved.
+console-access-not-saved = Nothing has been saved yet.
+console-access-unchanged = These are already the saved settings
+console-access-back = Back to { $name }
+console-access-ask-level = { $level ->
+    [3] Require a passkey for { $name }?
+   *[other] Require a second factor for { $name }?
+    }
+console-access-ask-change = Change access to { $name }?
+console-access-ask-rule = Save the rule for { $path }?
+console-access-ask-remove = Remove the rule for { $path }?
+console-access-ask-cancel = Cancel the stricter level for { $name }?
+console-access-require = { $level ->
+    [3] Require a passkey
+   *[other] Require a second factor
+    }
+console-access-save = Save changes
+console-access-keep-level = Keep the current level
+console-access-becomes = changes to
+console-access-becomes-public = Anyone will be able to open { $url } without signing in.
+console-access-weaker-proof = This lowers the protection: a weaker or older sign-in will be enough.
+console-access-rules-after = Path rules after this change
+console-access-others-at-once = This applies at once. Only the level can start later.
+console-access-cancelled = No longer planned
+console-access-readiness = { $total ->
+    [one] { $count } of { $total } person can meet this today
+   *[other] { $count } of { $total } people can meet this today
+    }
+console-access-would-be-asked = { $level ->
+    [3] { $count } would be asked to add a passkey.
+   *[other] { $count } would be asked to add a second factor.
+    }
+console-access-ready = { $count ->
+    [one] is ready
+   *[other] are ready
+    }
+console-access-not-ready = { $count ->
+    [one] is not ready
+   *[other] are not ready
+    }
+console-access-lose = People who lose access
+console-access-gain = People who gain access
+console-access-lacking = { $level ->
+    [3] People without a passkey
+   *[other] People without a second factor
+    }
+console-access-email-code = People who may be asked for an email code
+console-access-nobody-affected = Nobody gains or loses access
+    .text = Nobody has to add a sign-in method because of this change.
+console-access-address = Email
+console-access-level-today = Level today
+console-access-last-active = Last active
+console-access-first-of = First { $shown } of { $total }
+console-access-weaker-paths = These paths keep a weaker rule of their own: { $paths }
+console-access-stronger-proof = App passwords and tokens that do not meet the new rule will stop working.
+console-access-at-once = This change applies at once
+console-access-when = When should it start?
+console-access-on-date = On a date
+console-access-date = Start date (00:00 UTC)
+console-access-until-then = { $level ->
+    [3] Until then, people without a passkey are asked to add one, and can skip it.
+   *[other] Until then, people without a second factor are asked to add one, and can skip it.
+    }
+console-access-now = Now
+console-access-from-now = { $level ->
+    [3] Nobody can open { $name } without a passkey.
+   *[other] Nobody can open { $name } without a second factor.
+    }
+console-access-remind = { $count ->
+    [one] Email the person who is not ready
+   *[other] Email the { $count } people who are not ready
+    }
+console-access-remind-first = Email the first { $count } people who are not ready
+console-access-announced = { $level ->
+    [3] { $name } needs a passkey from { $day }.
+   *[other] { $name } needs a second factor from { $day }.
+    }
+console-access-change-date = Change date
+console-access-cancel-level = Cancel this change
+console-access-required = { $level ->
+    [3] { $name } now needs a passkey.
+   *[other] { $name } now needs a second factor.
+    }
+console-access-changed = Access to { $name } has been changed.
+console-access-rule-saved = The rule has been saved.
+console-access-rule-removed = The rule has been removed.
+console-access-level-cancelled = The stricter level has been cancelled.
+console-access-reminded = { $count ->
+    [one] { $count } person gets a reminder.
+   *[other] { $count } people get a reminder.
+    }
+console-access-not-reminded = { $count ->
+    [one] { $count } person could not be reminded.
+   *[other] { $count } people could not be reminded.
+    }
+
+## Console: audit log
+
+console-audit-today = Today, { $day }
+console-audit-yesterday = Yesterday, { $day }
+console-audit-utc = Times in UTC
+console-audit-times = { $count } times
+console-audit-details = Details
+console-audit-time = Time
+console-audit-actor = By
+console-audit-subject = Account
+console-audit-token = API token
+console-audit-level = Level of the session
+console-audit-address = Email address
+console-audit-recorded-name = Name at the time
+console-audit-network = Network
+console-audit-event = Event
+console-audit-request = Request ID
+console-audit-no-events = No recent events
+console-audit-no-match = No events match these filters
+console-audit-no-match-yet = Nothing found so far
+console-audit-search = Search events
+console-audit-period = Period
+console-audit-person = Person
+console-audit-application = Application
+console-audit-kind = Kind of event
+console-audit-any-time = Any time
+console-audit-any-person = Anybody
+console-audit-any-application = Any application
+console-audit-any-kind = Any event
+console-audit-search-for-others = To find somebody else, search for their name
+console-audit-period-today = Today
+console-audit-period-week = Last 7 days
+console-audit-period-30-days = Last 30 days
+console-audit-period-this-month = This month
+console-audit-period-last-month = Last month
+console-audit-period-dates = Choose dates
+console-audit-since = First day (UTC)
+console-audit-until = Last day (UTC)
+console-audit-kind-opened = Applications opened
+console-audit-kind-sign-ins = Sign-ins
+console-audit-kind-failures = Failed attempts
+console-audit-kind-warnings = Security warnings
+console-audit-kind-sessions = Sessions
+console-audit-kind-methods = Sign-in methods
+console-audit-kind-accounts = Accounts and invitations
+console-audit-kind-groups = Groups and roles
+console-audit-kind-settings = Application settings
+console-audit-kind-api = API tokens and keys
+console-audit-kind-system = System
+console-audit-apply = Apply
+console-audit-clear = Clear filters
+console-audit-export = Export
+console-audit-export-hint = All events that match the filters
+console-audit-verify = Verify now
+console-audit-intact = The audit log is intact. Events checked: { $count }.
+console-audit-older = Older events
+console-audit-search-older = Search older events
+console-audit-searched-back = Searched back to { $time }.
+console-audit-end = There are no older events that match.
+console-event-account-created = { $subject } signed in for the first time.
+console-event-account-deleted = { $actor } deleted the account of { $subject }.
+console-event-own-account-deleted = { $actor } deleted their account.
+console-event-account-disabled = { $actor } disabled the account of { $subject }.
+console-event-account-enabled = { $actor } enabled the account of { $subject }.
+console-event-account-exported = { $actor } exported their data.
+console-event-account-renamed = { $actor } changed the name of { $subject }.
+console-event-own-account-renamed = { $actor } changed their name.
+console-event-account-reported = Somebody chose “This wasn’t me” in an email to { $subject }.
+console-event-account-unlocked = { $actor } unlocked the account of { $subject }.
+console-event-address-changed = { $actor } changed the email address of { $subject } to { $address }.
+console-event-own-address-changed = { $actor } changed their email address to { $address }.
+console-event-address-released = { $actor } released the former address { $address }.
+console-event-address-restored = { $subject } restored the address { $address }.
+console-event-admin-token-created = { $actor } created the API token { $name }.
+console-event-admin-token-revoked = { $actor } revoked the API token { $name }.
+console-event-api-key-activated = The API key { $name } of { $address } was activated.
+console-event-api-key-deleted = { $actor } deleted the API key { $name } of { $address }.
+console-event-api-key-disabled = { $actor } disabled the API key { $name } of { $address }.
+console-event-api-key-resumed = { $actor } resumed the API key { $name } of { $address }.
+console-event-api-key-rotated = The API key { $name } of { $address } was replaced.
+console-event-app-password-created = { $actor } created the app password { $name }.
+console-event-app-password-removed = { $actor } removed the app password { $name }.
+console-event-application-changed = { $actor } changed the settings of { $application }.
+console-event-application-level-changed = { $actor } set the level of { $application } to { $level }.
+console-event-application-opened = { $actor } opened { $application }.
+console-event-application-opened-with-password = { $actor } opened { $application } with an app password.
+console-event-application-registered = { $actor } added the application { $application }.
+console-event-application-removed = { $actor } removed the application { $application }.
+console-event-file-application-changed = The settings of { $application } were changed in a configuration file.
+console-event-file-application-registered = The application { $application } was added to a configuration file.
+console-event-file-application-removed = The application { $application } was removed from a configuration file.
+console-event-secret-removed = { $actor } removed the old client secret of { $application }.
+console-event-secret-replaced = { $actor } created a new client secret for { $application }.
+console-event-events-expired = Events were deleted from the audit log at the end of their retention period.
+console-event-events-dropped = Old events were deleted from the audit log for lack of space.
+console-event-audit-exported = { $actor } exported events from the audit log.
+console-event-command-run = { $actor } ran the command { $name }.
+console-event-factor-added = { $actor } added the sign-in method { $name }.
+console-event-factor-anomaly = A passkey of { $subject } can now be synced, or its signature counter did not increase.
+console-event-factor-approved = { $actor } approved the passkey { $name } of { $subject }.
+console-event-own-factor-approved = { $actor } approved their passkey { $name }.
+console-event-factor-cloned = The passkey { $name } of { $subject } was refused, because there may be a copy of it.
+console-event-factor-locked = Signing in as { $subject } with { $method } was locked after too many failed attempts.
+console-event-factor-removed = { $actor } removed the sign-in method { $name } of { $subject }.
+console-event-own-factor-removed = { $actor } removed their sign-in method { $name }.
+console-event-factor-renamed = { $actor } renamed a sign-in method to { $name }.
+console-event-factor-throttled = Signing in as { $subject } with { $method } was slowed down after several failed attempts.
+console-event-factor-verified = { $actor } confirmed their identity with { $method }.
+console-event-factors-reset = { $actor } removed all second factors of { $subject }.
+console-event-group-changed = { $actor } changed the group { $name }.
+console-event-group-renamed = { $actor } renamed the group { $old } to { $new }.
+console-event-group-created = { $actor } created the group { $name }.
+console-event-group-deleted = { $actor } deleted the group { $name }.
+console-event-group-joined = { $actor } added { $subject } to the group { $name }.
+console-event-group-left = { $actor } removed { $subject } from the group { $name }.
+console-event-token-assigned = { $actor } assigned the hardware token { $name } to { $subject }.
+console-event-token-deleted = { $actor } deleted the hardware token { $name }.
+console-event-token-imported = { $actor } imported the hardware token { $name }.
+console-event-token-withdrawn = { $actor } withdrew the hardware token { $name } from { $subject }.
+console-event-invitation-revoked = { $actor } revoked the invitation of { $subject }.
+console-event-invitation-sent = { $actor } invited { $subject }.
+console-event-log-level-changed = { $actor } set the log level to { $name }.
+console-event-operator-refused = { $actor } tried an administrative action without permission.
+console-event-quorum-code-shown = A code of the quorum { $name } was shown.
+console-event-quorum-dealt = The shares of the quorum { $name } were created.
+console-event-quorum-redealt = The shares of the quorum { $name } were replaced.
+console-event-quorum-requested = Somebody asked the quorum { $name } for approval.
+console-event-codes-renewed = { $actor } created new recovery codes.
+console-event-recovery-link-issued = { $actor } created a recovery link for { $subject }.
+console-event-recovery-link-redeemed = { $subject } signed in with a recovery link.
+console-event-refresh-token-reused = A refresh token of { $subject } for { $application } was used twice, and was revoked.
+console-event-reminder-sent = { $actor } reminded { $subject } to add a sign-in method.
+console-event-role-granted = { $actor } gave { $subject } the role { $role }.
+console-event-role-key-confirmed = { $actor } confirmed a passkey for the role of { $subject }.
+console-event-role-revoked = { $actor } took the role { $role } away from { $subject }.
+console-event-sessions-ended = { $actor } ended sessions of { $subject }.
+console-event-own-sessions-ended = { $actor } ended sessions on their devices.
+console-event-sign-in-failed = An attempt to sign in as { $subject } with { $method } failed.
+console-event-sign-in-failed-somehow = An attempt to sign in as { $subject } failed.
+console-event-sign-in-failed-unknown = An attempt to sign in failed, for no known account.
+console-event-signed-in = { $subject } signed in with { $method }.
+console-event-signed-out = { $subject } signed out.
+console-event-signed-out-by-application = { $subject } signed out from { $application }.
+console-event-trust-revoked = { $actor } stopped trusting a browser.
+console-event-signing-keys-rotated = { $actor } rotated the signing keys.
+console-event-store-restored = { $actor } restored a backup.
+console-event-store-upgraded = The data was upgraded from an earlier version.
+console-event-by-command = { $name } (command line)
+console-event-by-demo = The demo’s administrator
+console-event-by-password = Somebody with the admin password
+console-event-by-somebody = Somebody
+console-event-unknown = (unknown)
+console-event-with-email = an email code
+console-event-with-app = an authenticator app
+console-event-with-token = a hardware token
+console-event-with-passkey = a passkey
+console-event-with-recovery-code = a recovery code
+console-event-with-other = another method
+console-event-test-email-sent = { $actor } sent a test email to { $address }.
+
+## Console: hardware tokens and API tokens
+
+console-no-tokens = No hardware tokens yet
+    .text = A token shows one-time codes, for people without a phone or a passkey. Tokens are imported from their vendor’s key file.
+console-search-tokens = Search by serial number
+console-no-matching-tokens = No token matches.
+console-token-count = { $count ->
+        [one] { $count } token
+       *[other] { $count } tokens
+    }
+    .page = { $count ->
+        [one] { $count } token on this page
+       *[other] { $count } tokens on this page
+    }
+console-tokens-all = All
+console-token-assigned = Assigned
+console-token-unassigned = Not assigned
+console-token-in-use = In use
+console-token-status = Status
+console-token-person = Person
+console-token-unconfirmed = Not confirmed yet
+console-token-serial = Serial number
+console-token-type = Type
+console-token-assignee = Assigned to
+console-token-seed = Seed
+console-token-seed-encoding = Encoding of the seed
+console-token-hex = Hexadecimal
+console-token-totp = TOTP, every { $seconds } seconds
+console-token-hotp = HOTP, counter-based
+console-token-algorithm = Algorithm
+console-token-digits = Digits
+console-key-file = PSKC or CSV file
+    .hint = CSV columns: “serial”, “seed” (hexadecimal), “type”, “digits”, “period”, “counter”. Files from Microsoft Entra, privacyIDEA and Yubico work too.
+console-key-file-password = Password (optional)
+    .hint = For an encrypted file: its password, or its transport key in hexadecimal digits.
+console-token-seed-hint = The secret key from the vendor. It is never shown again.
+console-import-tokens = Import a key file
+    .submit = Import tokens
+console-add-token = Add a token
+    .submit = Add token
+    .done = Token { $serial } was added.
+    .known = Token { $serial } is in the list already, and was left as it is.
+console-assign-token = Assign a token
+    .short = Assign
+    .submit = Assign token
+    .text = The token works once the person has signed in and confirmed it with two codes.
+    .done = Token { $serial } was assigned to { $name }, who now has to confirm it.
+console-choose-token = Choose a token
+console-no-free-tokens = No token is available
+    .text = A token has to be imported, or taken back from somebody, before it can be assigned.
+console-take-back-token = Take back
+    .submit = Take back token
+    .question = Take back token { $serial }?
+    .confirmed = This person can no longer sign in with the token, and the sessions that it has verified end. You can then assign it to somebody else.
+    .unconfirmed = This person has not confirmed the token, so they sign in as before. You can then assign it to somebody else.
+    .only = It is their only second factor. They will need a recovery link to sign in again.
+    .done = Token { $serial } was taken back from { $name }.
+console-delete-token = Delete token
+    .short = Delete
+    .question = Delete token { $serial }?
+    .text = Nobody has this token. It is deleted together with its seed.
+    .used = It has been used, so it can never be imported again: its old codes would work a second time.
+    .done = Token { $serial } was deleted.
+console-no-api-tokens = You have no API tokens
+console-api-tokens-own = These are your own tokens. They can never do more than your role allows.
+console-api-reference = API reference
+console-api-tokens-intro = A token lets a program use the admin API in your name. It can never do more than your role allows.
+console-api-tokens-demo = API tokens belong to an account with a role. The demo administrator has no account.
+console-api-token = API token
+console-new-api-token = New token
+console-create-api-token = Create token
+console-api-token-scopes = Scopes
+console-api-token-scopes-hint = Choose at least one.
+console-api-token-lifetime = Lifetime
+console-api-token-days = { $count } days
+console-api-token-created = Save this API token
+    .text = It is not shown again. Send it as a bearer token in the Authorization header.
+console-scope-read = Read people, groups, applications and hardware tokens
+console-scope-support = Invite, unlock, recover, disable and enable people, and assign hardware tokens
+console-scope-manage = Change applications, groups, addresses and user names, delete accounts, and import hardware tokens
+console-scope-roles = Revoke roles, and change accounts that have one. A token cannot grant a role.
+console-scope-audit = Read, export and verify the audit log
+console-api-token-valid-until = Valid until
+console-api-token-expired = Expired
+console-api-token-name-hint = The program that will use it. The audit log shows this name.
+console-api-token-saved = I have saved it
+console-revoke-api-token = Revoke token
+    .short = Revoke
+    .question = Revoke the token “{ $name }”?
+    .text = Programs that use this token lose these scopes at once. This cannot be undone.
+    .done = The token “{ $name }” was revoked.

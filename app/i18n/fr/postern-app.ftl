@@ -163,6 +163,11 @@ date-format =
         [1] 1er { $month } { $year }
        *[other] { $day } { $month } { $year }
     }
+date-without-year =
+    { $day ->
+        [1] 1er { $month }
+       *[other] { $day } { $month }
+    }
 date-just-now = à l’instant
 date-minutes-ago =
     { $count ->
@@ -953,7 +958,6 @@ recovery-enrol-intro = Ajoutez une méthode de connexion dans les 10 minutes pou
 ## Account
 
 account-address = Adresse e-mail
-account-created = Création du compte
 account-factors = Méthodes de connexion
 account-factors-text = Gardez-en au moins deux en plus de l’e-mail, au cas où vous en perdriez une.
 account-no-factors = Quiconque peut lire votre boîte mail peut se connecter. Ajoutez une méthode pour l’empêcher.
@@ -1113,6 +1117,7 @@ activity-confirmed = Identité confirmée : { $name }
 activity-factor-added = Ajout : { $name }
 activity-factor-renamed = Changement de nom : { $name }
 activity-factor-removed = Suppression : { $name }
+activity-factor-removed-by-operator = Méthode de connexion supprimée par un administrateur
 activity-key-cloned = { $name } : refus, il en existe peut-être une copie
 activity-key-synced = Désormais synchronisable avec d’autres appareils : { $name }
 activity-key-counter-unchanged = { $name } : réponse acceptée, mais le compteur de signatures n’a pas augmenté
@@ -2030,6 +2035,14 @@ mail-invitation = Invitation à rejoindre { $portal }
     .subject = Vous avez reçu une invitation
     .keep-private = Ne transférez pas cet e-mail : quiconque ouvre le lien peut se connecter en votre nom.
     .unexpected = Si vous n’attendiez pas cette invitation, ignorez-la.
+mail-reminder-factor = Ajouter un second facteur
+    .text = Un administrateur vous demande de protéger votre compte avec une clé d’accès ou une application d’authentification.
+    .needed = Il vous faut une clé d’accès ou une application d’authentification pour ouvrir { $application }.
+    .needed-from = À partir du { $date }, il vous faudra une clé d’accès ou une application d’authentification pour ouvrir { $application }.
+mail-reminder-passkey = Ajouter une clé d’accès
+    .text = Un administrateur vous demande d’ajouter une clé d’accès à votre compte. Elle est rapide à utiliser et résiste à l’hameçonnage.
+    .needed = Il vous faut une clé d’accès pour ouvrir { $application }.
+    .needed-from = À partir du { $date }, il vous faudra une clé d’accès pour ouvrir { $application }.
 mail-restored = Vérifiez votre compte
     .subject = Vérifiez votre compte après une restauration
     .text = Un administrateur a restauré ce portail à partir d’une sauvegarde. Vos modifications postérieures au { $as_of } ont peut-être été annulées.
@@ -2232,6 +2245,7 @@ import-not-a-token = La clé ne produit pas de simples codes TOTP ou HOTP.
 import-serial-rounded = Un tableur a arrondi le numéro de série à « { $serial } ». Importez le fichier d’origine sans l’enregistrer dans un tableur.
 import-settings-differ = Le jeton est connu avec un autre type, algorithme, nombre de chiffres ou une autre période. S’il n’a jamais été confirmé, reprenez-le et importez-le de nouveau.
 import-seed-in-use = Le jeton { $serial } a la même clé secrète.
+import-seed-retired = Ce jeton a servi puis a été supprimé. Il ne peut plus être importé.
 import-serial-in-use = Un jeton avec ce numéro de série et une autre clé secrète est ou a été utilisé.
 import-more-problems = Autres problèmes : { $count }
 
@@ -2239,11 +2253,7 @@ import-more-problems = Autres problèmes : { $count }
 
 admin-title = Administration
 admin-overview = Vue d’ensemble
-admin-accounts = Comptes
-admin-invitations = Invitations
-admin-hardware-tokens = Jetons matériels
 admin-audit = Journal d’audit
-admin-api-tokens = Jetons d’API
 admin-no-access = Vous n’avez pas accès à cette page
     .text = Elle exige un rôle d’administration qui y donne accès. Un administrateur peut en attribuer un.
 admin-key-needed = Votre rôle exige une clé de sécurité confirmée
@@ -2254,211 +2264,23 @@ admin-demo = Essayer la console d’administration
     .button = Ouvrir comme administrateur de démonstration
 admin-done = Terminé
 admin-refused = L’action a échoué
-admin-changed = Le compte a été mis à jour.
-admin-deleted = Le compte a été supprimé.
-admin-next-page = Page suivante
-admin-copy = Copier
-admin-back = Retour
-admin-any = Tout
-admin-search = Rechercher
-admin-filter = Filtrer
-admin-remove = Supprimer
-admin-revoke = Révoquer
-admin-actions = Actions
-admin-person = Personne
-admin-name = Nom
-admin-address = Adresse e-mail
-admin-status = Statut
 admin-role = Rôle
-admin-group = Groupe
-admin-groups = Groupes
-admin-factors = Facteurs
-admin-last-used = Dernière utilisation
-admin-valid-until = Valable jusqu’au
-admin-expired = Validité expirée
-admin-level = niveau { $level }
 admin-account = Compte
-admin-account-hint = Une adresse e-mail, un nom d’utilisateur ou un ID.
-admin-application = Application
 
-admin-sign-ins-heading = Connexions des 30 derniers jours
-admin-sign-ins = Connexions
-admin-failures = Tentatives infructueuses
-admin-day = Jour (UTC)
-admin-chart-scale = Barre la plus haute : { $count }
-admin-chart-table = Afficher sous forme de tableau
-admin-coverage = Facteurs configurés
-admin-coverage-key = Clé de sécurité
-admin-coverage-code = Autre second facteur
-admin-health = État du système
-admin-health-store = Stockage
-admin-health-mail = Serveur de messagerie
-admin-health-up = Fonctionne
-admin-health-down = Ne fonctionne pas. Consultez le journal.
 
-admin-search-label = Nom, adresse ou ID
-admin-sort = Trier par
-admin-total =
-    { $count ->
-        [one] { $count } compte
-       *[other] { $count } comptes
-    }
-admin-sort-last-sign-in = Dernière connexion
-admin-sort-newest = Plus récents d’abord
-admin-status-active = Actif
-admin-status-invited = Invité
-admin-status-disabled = Désactivé
-admin-status-not-enrolled = Aucun second facteur
-admin-status-has-role = A un rôle
-admin-no-accounts = Aucun compte ne correspond.
-admin-release = Libérer une adresse réservée
-admin-release-hint = Les anciennes adresses restent réservées pour que personne n’hérite de leurs accès. Une adresse libérée peut servir à créer un compte.
-admin-released = L’adresse a été libérée.
 
-admin-id = ID
-admin-former-addresses = Anciennes adresses
-admin-access = Accès
-admin-no-applications = Le contrôle d’accès ne protège aucune application désignée par son nom.
-admin-check-url = Vérifier une URL
-admin-check = Vérifier
-admin-unblock = Débloquer
-admin-no-factors = Le compte n’a pas de second facteur.
-admin-factor-suspended = Suspendu
-admin-factor-not-approved = Non approuvé
-admin-factor-not-confirmed = Non confirmé pour le rôle
-admin-factor-confirmed = Confirmé pour le rôle
-admin-factor-codes-left = Codes restants : { $count }
-admin-factor-provider = Fournisseur déclaré : { $provider }
-admin-token-waiting = Le jeton matériel { $serial } est attribué, mais pas encore confirmé.
-admin-recovery-link = Créer un lien de récupération
-    .text = Avec le lien et un code par e-mail, la personne peut ajouter de nouveaux facteurs. Vérifiez d’abord son identité.
-admin-recovery-link-label = Lien de récupération
-admin-recovery-link-issued = Transmettez ce lien de récupération
-    .text = Il ne sert qu’une fois, reste valable 24 heures et ne sera plus affiché. Ne l’envoyez pas à la messagerie du compte.
-admin-approve-key = Approuver une clé de sécurité
 admin-fingerprint = Empreinte
-admin-fingerprint-hint = Demandez à la personne de vous la lire. Sa page Sécurité l’affiche dès qu’elle a ajouté ou vérifié la clé. Si le compte a un rôle, la clé sera aussi confirmée pour ce rôle.
-admin-reset-factors = Supprimer tous les facteurs
-    .text = Cela ferme aussi toutes les sessions et annule tous les mots de passe d’application. Il faudra ensuite un lien de récupération à la personne.
-admin-browser = Navigateur
-admin-started = Ouverture
-admin-no-sessions = Le compte n’a aucune session active.
-admin-end-sessions = Fermer toutes les sessions
-    .and-tokens = Fermer toutes les sessions et révoquer les jetons d’API
-admin-no-groups = Le compte n’appartient à aucun groupe.
-admin-add-group = Ajouter à un groupe
-admin-remove-group = Retirer d’un groupe
-admin-manage = Gérer le compte
-admin-set-name = Modifier le nom
-admin-set-address = Modifier l’adresse e-mail
-    .hint = Cela ferme toutes les sessions du compte et annule ses mots de passe d’application.
 admin-grant-role = Attribuer un rôle
     .hint = Le rôle ne fonctionne qu’avec une clé confirmée. Demandez à la personne de vous lire l’empreinte de la clé, maintenant ou plus tard.
-admin-role-key = Empreinte de la clé pour le rôle (facultatif)
-admin-revoke-role = Révoquer le rôle
-    .text = La personne perd l’accès à la console d’administration et ses jetons d’API cessent de fonctionner.
-admin-disable = Désactiver le compte
-    .text = Les sessions, clés d’accès, mots de passe d’application et clés d’API cessent aussitôt de fonctionner. Le compte et son historique sont conservés, et son adresse ne peut pas servir à créer un autre compte.
-admin-enable = Activer le compte
-    .text = La personne peut se reconnecter et ses clés d’API fonctionnent à nouveau. Les anciennes sessions et les anciens mots de passe d’application ne sont pas rétablis.
-admin-delete = Supprimer le compte
-    .text = Cette action est irréversible. Le journal d’audit conserve les événements du compte. En cas de départ, désactivez plutôt le compte.
-admin-all-events = Afficher tous les événements dans le journal d’audit
-admin-reason-none = Rien n’empêche cette personne de se connecter.
 admin-reason-disabled = Le compte est désactivé.
-admin-reason-invited = Cette personne ne s’est pas encore connectée. Son invitation est valable jusqu’au { $time }.
-admin-reason-invitation-expired = L’invitation a expiré ou a été révoquée. Invitez de nouveau cette personne.
-admin-reason-waits = Après des tentatives infructueuses, le facteur { $factor } est bloqué jusqu’au { $time }.
-admin-reason-locked = Après 50 tentatives infructueuses, le facteur { $factor } est bloqué.
-admin-reason-recovery-link = Le compte n’a aucun second facteur utilisable. Créez un lien de récupération.
-admin-reason-suspended = Des facteurs sont suspendus après un signalement. La personne les examine sur sa page Sécurité.
-admin-reason-approved-key = Le niveau 3 exige une clé de sécurité approuvée. Approuvez-en une lorsque la personne l’aura ajoutée.
-admin-reason-email-limit = Trop de codes par e-mail ont été demandés. Le prochain pourra être envoyé le { $time }.
-admin-reason-longer-codes = Après de nombreuses tentatives infructueuses, les codes par e-mail comportent 8 chiffres. La connexion reste possible.
-admin-reason-second-factor = Le portail exige un second facteur. La personne doit en ajouter un après la connexion.
-admin-reason-no-recovery-codes = Tous les codes de récupération ont été utilisés.
 
-admin-invite-person = Inviter une personne
-admin-invite-file = Inviter à partir d’un fichier
-admin-name-optional = Nom (facultatif)
-admin-user-name-optional = Nom d’utilisateur (facultatif)
-admin-user-name-hint = Il ne peut plus être modifié après la première connexion. Par défaut, il est tiré de l’adresse e-mail.
-admin-groups-optional = Groupes (facultatif)
-admin-groups-for-all = Groupes pour toutes les personnes du fichier (facultatif)
-admin-groups-hint = Séparez les groupes par des virgules.
-admin-invitation-file = Fichier CSV
-    .hint = La première ligne nomme les colonnes : « address » et, au besoin, « name », « username », « groups », « language ». Les exports de Google Workspace et de Microsoft Entra fonctionnent aussi.
-admin-send-invitation = Envoyer l’invitation
-admin-send-invitations = Envoyer les invitations
-admin-open-invitations = Invitations en attente
-admin-no-invitations = Aucune invitation n’est en attente.
-admin-resend = Renvoyer
-admin-revoke-invitation = Révoquer l’invitation
 admin-invited = Une invitation a été envoyée à { $address }.
-admin-invitation-revoked = L’invitation a été révoquée.
 admin-invitation-report = Personnes invitées : { $invited }. Déjà invitées : { $already_invited }. Ayant déjà un compte : { $have_account }. Inactives ou sans adresse : { $skipped }.
 
-admin-serial = Numéro de série
-admin-new-serial = Numéro de série du nouveau jeton
-admin-token-type = Type
-admin-token-assigned-to = Attribué à
-admin-token-unconfirmed = Pas encore confirmé
-admin-no-hardware-tokens = Aucun jeton matériel pour le moment.
-admin-assign-token = Attribuer un jeton matériel
-admin-assign-hint = La personne confirme le jeton avec deux codes. Si quelqu’un d’autre le détient, il lui est retiré.
-admin-assign = Attribuer le jeton
-admin-unassign = Reprendre
-admin-token-assigned = Le jeton a été attribué. La personne doit maintenant l’ajouter comme méthode de connexion.
-admin-token-unassigned = Le jeton a été repris et ne fonctionne plus pour ce compte.
-admin-import-tokens = Importer un fichier de clés
-admin-key-file = Fichier PSKC ou CSV
-    .hint = Colonnes CSV : « serial », « seed » (hexadécimal), « type », « digits », « period », « counter ». Les fichiers de Microsoft Entra, de privacyIDEA et de Yubico fonctionnent aussi.
-admin-file-password = Mot de passe (facultatif)
-    .hint = Pour un fichier chiffré : son mot de passe, ou sa clé de transport en chiffres hexadécimaux.
-admin-import = Importer les jetons
 admin-token-report = Importés : { $imported }. Déjà connus : { $already_known }. Ignorés : { $skipped }.
-admin-enter-token = Saisir un seul jeton
-admin-seed = Clé secrète
-admin-seed-encoding = Encodage de la clé secrète
-admin-hex = Hexadécimal
-admin-token-totp = Basé sur le temps (TOTP), { $seconds } secondes
-admin-token-hotp = Basé sur un compteur (HOTP)
-admin-algorithm = Algorithme
-admin-digits = Chiffres
-admin-add-token = Ajouter le jeton
 
-admin-time = Date
 admin-action = Action
-admin-actor = Par
-admin-subject = Concerne
-admin-details = Détails
-admin-since = Premier jour (UTC)
-admin-until = Dernier jour (UTC)
-admin-event-count = { $count } fois
-admin-event-token = avec le jeton d’API « { $name } »
-admin-no-events = Aucun événement à afficher.
-admin-export-csv = Exporter au format CSV
-admin-export-json = Exporter au format JSON Lines
-admin-audit-verify = Vérifier le journal
-admin-audit-intact = Le journal d’audit est intact. Événements vérifiés : { $count }.
 
-admin-api-tokens-intro = Un jeton permet à un programme d’utiliser l’API d’administration en votre nom. Il ne peut jamais faire plus que ce que votre rôle autorise.
-admin-api-tokens-demo = Les jetons d’API appartiennent à un compte doté d’un rôle. L’administrateur de démonstration n’a pas de compte.
-admin-no-api-tokens = Vous n’avez aucun jeton d’API.
-admin-new-api-token = Nouveau jeton
-admin-create-api-token = Créer le jeton
-admin-api-token = Jeton d’API
-admin-api-token-created = Enregistrez ce jeton d’API
-    .text = Il ne sera plus affiché. Envoyez-le comme jeton Bearer dans l’en-tête Authorization.
-admin-api-token-revoked = Le jeton a été révoqué.
-admin-scopes = Autorisations
-admin-lifetime = Durée de validité
-admin-days = { $count } jours
-admin-scope-read = Consulter les comptes, les invitations et les jetons matériels
-admin-scope-support = Inviter des personnes, débloquer, récupérer, désactiver et activer des comptes, et attribuer des jetons matériels
-admin-scope-manage = Choisir des noms d’utilisateur, modifier les groupes et les adresses, supprimer des comptes et importer des jetons matériels
-admin-scope-roles = Révoquer des rôles et modifier les comptes qui en ont un. Un jeton ne peut pas attribuer de rôle.
-admin-scope-audit = Consulter, exporter et vérifier le journal d’audit
 
 admin-refusal-forbidden = Vous n’avez pas l’autorisation d’effectuer cette action.
 admin-refusal-key-not-confirmed = Aucune clé de sécurité n’est confirmée pour votre rôle.
@@ -2470,9 +2292,18 @@ admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilise
 admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Pour modifier le compte qui l’avait, utilisez son nom d’utilisateur ou son adresse actuelle.
 admin-refusal-unknown-fingerprint = Aucune clé de ce compte n’a cette empreinte. Demandez à la personne de la relire.
 admin-refusal-no-invitation = Il n’y a pas d’invitation pour cette adresse.
+admin-refusal-never-signed-in = L’invitation n’a pas encore été acceptée.
+admin-refusal-no-reminder-needed = Cette personne a déjà un tel facteur.
 admin-refusal-administrators-invitation = Cette invitation provient d’un administrateur. Vous pouvez la renvoyer, mais seul un administrateur peut la modifier ou la révoquer.
 admin-refusal-no-hardware-token = Aucun jeton matériel ne porte ce numéro de série.
+admin-refusal-choose-person = Choisissez une personne.
+admin-refusal-no-admin-token = Vous n’avez pas ce jeton d’API. Il a peut-être déjà été révoqué.
+admin-refusal-not-token-assignee = Cette personne n’a plus ce jeton.
+admin-refusal-token-assigned = Ce jeton est attribué à quelqu’un. Reprenez-le d’abord.
 admin-refusal-last-administrator = C’est le dernier administrateur. Attribuez d’abord le rôle à une autre personne et confirmez sa clé.
+admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
+admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
+admin-refusal-too-many-emails = Trop d’invitations ou de rappels pour cette boîte aux lettres. Prochain essai : { $time }.
 admin-refusal-too-many = Un compte peut avoir au plus 32 groupes, 5 jetons matériels et 10 jetons d’API.
 admin-refusal-invalid-file = Rien n’a été enregistré. Corrigez ces problèmes, puis réessayez :
 admin-refusal-audit-log = Le journal d’audit a été modifié ou endommagé :
@@ -2534,80 +2365,1299 @@ application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
 application-warning-opened-path = Une règle précédente rend { $path } public pour certaines méthodes. Placez les chemins précis en premier.
 admin-applications = Applications
-admin-applications-intro = Ces applications connectent les personnes avec OpenID Connect ou se trouvent derrière un proxy inverse.
-admin-applications-none = Il n’y a pas encore d’application.
-admin-application-everybody = Tous les comptes
-admin-application-fresh-within = vérifié il y a { $age } au plus
-admin-register-application = Enregistrer une application
-admin-register = Enregistrer
-admin-save-application = Enregistrer les paramètres
-admin-application-name-hint = Il s’affiche lors de la connexion.
-admin-redirect-uris = URI de redirection
-    .hint = Une par ligne, exactement comme l’application l’envoie. Celle-ci l’appelle parfois URL de rappel (callback).
-admin-client-kind = Type
-    .confidential = Serveur, avec un secret
-    .public = Application de navigateur ou native, avec PKCE
-admin-minimum-level = Niveau minimal
-    .email = 1 : code par e-mail
-    .code = 2 : un second facteur
-    .key = 3 : une clé de sécurité ou une clé d’accès
-admin-who = Groupes et personnes (facultatif)
-    .hint = Une entrée par ligne : group:staff, ada@example.org ou @example.org.
-admin-more-settings = Autres paramètres
-admin-fresh = Ancienneté maximale de la confirmation du facteur (facultatif)
-    .hint = Par exemple 10m. L’application ne reçoit alors aucun jeton d’actualisation.
-admin-post-logout-uris = URI de redirection après déconnexion (facultatif)
-    .hint = Les adresses vers lesquelles l’application peut envoyer les personnes après la déconnexion, une par ligne.
-admin-backchannel-uri = URI de déconnexion back-channel (facultatif)
-    .hint = L’application est avertie à cette adresse lorsqu’une session prend fin ou perd son accès.
-admin-start-url = Page d’accueil (facultatif)
-    .hint = La destination de la tuile de l’application. Par défaut, l’hôte de la première URI de redirection.
-admin-signature = Signature des jetons d’identité
-admin-application-values = Valeurs pour l’application
-    .secret = Saisissez ces valeurs dans l’application. Le secret ne sera plus affiché.
-    .public = Saisissez ces valeurs dans l’application. Elle n’a pas de secret et doit utiliser PKCE.
-admin-issuer = Émetteur (issuer)
-admin-discovery-url = URL de découverte
-admin-client-id = ID client
-admin-client-secret = Secret client
-admin-endpoints = Points de terminaison, pour les applications sans découverte automatique
-admin-application-open = Accéder à ses paramètres
-admin-application-settings = Paramètres
 admin-application-read-only = Cette application est définie dans un fichier de configuration ou par la démo, et ne peut pas être modifiée ici.
-admin-application-changed = Les paramètres ont été enregistrés.
-admin-application-removed = L’application a été supprimée.
-admin-replace-secret = Remplacer le secret
-    .text = Le secret actuel fonctionne jusqu’à ce que vous le supprimiez.
-admin-remove-previous-secret = Supprimer l’ancien secret
-    .text = Il cesse aussitôt de fonctionner. L’application doit déjà utiliser le nouveau.
-admin-previous-secret-removed = L’ancien secret a été supprimé.
-admin-admits = Qui peut se connecter
-    .listed = Seulement ces groupes et personnes
-admin-application-nobody = Personne
-admin-hosts-or-uris = Hôtes ou URI de redirection
-admin-last-request = Dernière requête
-admin-application-by-command = Modifiez-les avec la commande « postern apps update » ou l’API d’administration.
-admin-application-impact = Personnes qui ont perdu l’accès : { $lose }. Personnes qui ont obtenu l’accès : { $gain }. Personnes qui doivent ajouter un facteur : { $need }.
-admin-application-upcoming-level = Ce niveau s’applique à partir de { $time }. D’ici là, le niveau { $level } s’applique. Si vous en choisissez un autre, il s’applique aussitôt.
 admin-group-created = Le groupe { $name } n’existait pas et a été créé.
-admin-remove-application = Supprimer l’application
-    .text = Plus personne ne peut s’y connecter et ses jetons cessent de fonctionner. Ses propres sessions restent ouvertes jusqu’à ce qu’elle les ferme.
-admin-last-refusals = Derniers refus
-admin-no-refusals = Aucune requête n’a été refusée ces 30 derniers jours.
-admin-reason = Motif
-admin-preview-claims = Aperçu des attributs (claims) d’une personne
-admin-preview-account = Adresse ou nom d’utilisateur
-admin-preview = Afficher l’aperçu
 admin-refusal-no-application = Cette application n’existe pas.
 admin-refusal-application-name = Une autre application porte ce nom.
 admin-refusal-gate-needs-https = Une application derrière un proxy exige un public_origin en https, à cause du cookie. Pour le développement, voir « postern dev-cert ».
 admin-refusal-no-secret = Cette application n’a pas de secret.
 admin-refusal-previous-secret = L’application a deux secrets. Supprimez d’abord l’ancien.
 admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Voici ses réglages actuels.
+admin-refusal-changed-since-preview = Rien n’a été enregistré, car le résultat serait différent de celui qui était affiché. Vérifiez-le à nouveau.
 admin-refusal-no-previous-secret = L’application n’a pas d’ancien secret.
 admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
+admin-refusal-no-group-chosen = Choisissez un groupe.
+admin-refusal-group-deleted = Ce groupe n’existe plus.
 admin-refusal-group-name = Le groupe { $name } existe déjà.
 admin-refusal-group-in-use = Des applications admettent ce groupe : { $applications }. Modifiez-les d’abord.
 admin-refusal-group-in-file = Un fichier de configuration mentionne le groupe { $name }. Modifiez d’abord le fichier.
 admin-refusal-too-many-groups = Il ne peut pas y avoir plus de { $count } groupes.
 admin-refusal-too-many-applications = Vous pouvez enregistrer au plus { $count } applications.
+
+## Console: frame and components
+
+console-title = Console d’administration
+console-your-applications = Vos applications
+console-leave = Quitter la console
+console-overview = Vue d’ensemble
+console-people = Personnes
+console-groups = Groupes
+console-applications = Applications
+console-audit-log = Journal d’audit
+console-hardware-tokens = Jetons matériels
+console-api-tokens = Jetons d’API
+console-settings = Paramètres
+console-breadcrumb = Fil d’Ariane
+console-tabs = Sections
+console-cancel = Annuler
+console-search = Rechercher
+console-remove-filter = { $name } : retirer ce filtre
+console-first-page = Première page
+console-next = Suivant
+console-more = Plus
+console-actions = Actions
+console-name = Nom
+console-edit = Modifier
+console-save = Enregistrer
+console-show-all = Tout afficher
+console-never = Jamais
+console-copy = Copier : { $name }
+console-copied = Copié
+console-not-copied = Non copié. Sélectionnez le texte.
+console-level-email = E-mail
+console-level-second-factor = Second facteur
+console-level-passkey = Clé d’accès
+
+## Console: overview
+
+console-overview-add-application = Ajouter une application
+console-overview-show-people = Voir les personnes
+console-to-overview = Aller à la vue d’ensemble
+console-cannot-show = Cette page ne peut pas être affichée
+console-finish-setting-up = Terminer la configuration
+console-steps-done = { $done } sur { $total }
+console-step-test-email = Envoyer un e-mail de test
+console-step-application = Ajouter une première application
+console-step-invite = Inviter des personnes
+console-step-administrator = Nommer un second administrateur
+console-step-backups = Planifier les sauvegardes
+    .hint = Pour planifier les sauvegardes, définissez backup.dir dans la configuration et redémarrez Postern.
+console-hide-checklist = Masquer la liste des étapes
+console-checklist-hidden = La liste des étapes est masquée pour tous les administrateurs.
+console-percent = { $percent } %
+console-figure-active = Personnes actives
+    .invited =
+        { $count ->
+            [0] Aucune invitation en attente
+            [one] { $number } autre invitée
+           *[other] { $number } autres invitées
+        }
+console-figure-passkey = Avec clé d’accès
+    .share =
+        { $count ->
+            [one] { $part } sur { $number } personne
+           *[other] { $part } sur { $number } personnes
+        }
+console-figure-sign-ins = Connexions en { $count } jours
+console-figure-passkey-applications =
+    { $count ->
+        [0] Aucune n’exige de clé d’accès
+        [one] { $count } exige une clé d’accès
+       *[other] { $count } exigent une clé d’accès
+    }
+console-sign-in-count =
+    { $count ->
+        [one] { $number } connexion
+       *[other] { $number } connexions
+    }
+console-failed-attempts =
+    { $count ->
+        [one] { $number } échec
+       *[other] { $number } échecs
+    }
+console-daily-sign-ins = Connexions par jour
+console-last-days = { $count } derniers jours
+console-no-sign-ins = Personne ne s’est connecté pendant cette période
+console-series-signed-in = Réussies
+console-series-failed = Échouées
+console-show-table = Voir le tableau
+console-show-chart = Voir le graphique
+console-day-utc = Jour (UTC)
+console-chart-summary = Diagramme en barres par jour. Au total : { $sign_ins }, { $failures }.
+console-enrolment = Méthodes de connexion
+    .note =
+        { $count ->
+            [one] La plus forte, pour { $number } personne active
+           *[other] La plus forte, pour { $number } personnes actives
+        }
+    .nobody = Aucune personne active pour l’instant
+    .passkey = Résiste à l’hameçonnage
+    .second-factor = Application ou jeton matériel
+    .email = Aucun second facteur
+console-health = État
+console-health-up = Fonctionne
+console-health-down = En panne
+console-health-on-day = le { $day }
+console-health-storage = Stockage
+console-health-email = E-mail
+    .sent = Envoyé { $when }
+    .none = Aucun depuis 24 heures
+console-health-audit-log = { $percent } % de sa limite
+console-health-backups = Sauvegarde
+    .made = Faite { $when }
+    .none = Aucune pour l’instant
+    .unscheduled = Non planifiée
+console-attention = À traiter
+    .none = Rien à signaler
+console-some-people =
+    { $count ->
+        [0] { $names }
+        [one] { $names } et { $number } autre
+       *[other] { $names } et { $number } autres
+    }
+console-problem-store = Le stockage est en panne
+    .text = Il est peut-être plein ou en lecture seule. Le journal du serveur indique la cause.
+console-problem-mail = Le serveur de messagerie est en panne
+    .text = Les codes de connexion et les invitations ne partent pas.
+    .action = Vérifier le serveur de messagerie
+console-problem-rejected =
+    { $count ->
+        [one] Une invitation a été rejetée
+       *[other] { $number } invitations ont été rejetées
+    }
+    .correct = Corriger l’adresse
+    .reply = Voir la réponse du serveur
+console-problem-not-enrolled =
+    { $count ->
+        [one] { $number } personne n’a pas de second facteur
+       *[other] { $number } personnes n’ont pas de second facteur
+    }
+    .action = Envoyer un rappel
+console-problem-administrator = Il n’y a qu’un administrateur
+    .text = Si sa clé d’accès est perdue, il ne reste que la ligne de commande.
+    .choose = En choisir un autre
+    .unconfirmed = Le rôle de { $name } exige une clé confirmée.
+    .confirm = Confirmer une clé
+console-problem-backup = Il n’y a pas encore de sauvegarde
+    .hours = La dernière sauvegarde date de { $count } heures
+    .days = La dernière sauvegarde date de { $count } jours
+    .text = Cherchez « backup failed » dans le journal du serveur.
+console-problem-audit-log = Le journal d’audit est presque plein
+    .text = À la limite, les événements les plus anciens sont supprimés. Augmentez audit.max_bytes pour en garder plus.
+    .redis = À la limite, les événements les plus anciens sont supprimés. Augmentez maxmemory dans Redis pour en garder plus.
+    .action = Exporter les événements
+
+## Console: people
+
+console-people-search = Nom ou e-mail
+console-people-export = Exporter
+console-people-all = Tous
+console-people-status = Statut
+    .active = Actif
+    .invited = Invité
+    .disabled = Désactivé
+    .not-enrolled = Sans second facteur
+    .has-role = A un rôle
+    .rejected = Invitation rejetée
+console-people-group = Groupe
+console-people-level = Niveau
+console-people-in-group = Groupe : { $name }
+console-people-at-level = Niveau : { $name }
+console-people-sort = Trier par nom
+    .address = Trier par e-mail
+    .status = Trier par statut
+    .level = Trier par niveau
+    .last-sign-in = Trier par dernière connexion
+    .newest = Plus récents d’abord
+console-people-email = E-mail
+console-people-level-or-invitation = Niveau ou invitation
+console-people-last-sign-in = Dernière connexion
+console-people-valid-until = Valable jusqu’au { $day }
+console-people-expired-on = Expirée le { $day }
+console-people-invitation-revoked = Révoquée
+console-people-total =
+    { $count ->
+        [one] { $count } personne
+       *[other] { $count } personnes
+    }
+console-people-range = { $first } à { $last } sur { $count } personnes
+console-people-none = Personne pour le moment
+    .text = Les personnes apparaissent ici dès leur invitation.
+console-people-no-match = Aucun résultat
+    .button = Afficher tout le monde
+console-people-actions-for = Actions pour { $name }
+console-people-open = Afficher les détails
+console-people-selection = Sélection
+console-people-select = Sélectionner { $name }
+console-people-select-all = Tout sélectionner ({ $count })
+console-people-selected = Sélection : { $count }
+console-people-clear-selection = Annuler la sélection
+console-bulk-add-group = Ajouter à un groupe
+    .question =
+        { $count ->
+            [one] Ajouter { $count } personne à { $group } ?
+           *[other] Ajouter { $count } personnes à { $group } ?
+        }
+    .question-any =
+        { $count ->
+            [one] Ajouter { $count } personne à un groupe ?
+           *[other] Ajouter { $count } personnes à un groupe ?
+        }
+    .text = Les membres ont accès aux applications qui admettent ce groupe.
+    .summary =
+        { $count ->
+            [one] { $count } personne a été ajoutée à { $group }.
+           *[other] { $count } personnes ont été ajoutées à { $group }.
+        }
+    .result = Ajout effectué
+console-bulk-remove-group = Retirer d’un groupe
+    .question =
+        { $count ->
+            [one] Retirer { $count } personne de { $group } ?
+           *[other] Retirer { $count } personnes de { $group } ?
+        }
+    .question-any =
+        { $count ->
+            [one] Retirer { $count } personne d’un groupe ?
+           *[other] Retirer { $count } personnes d’un groupe ?
+        }
+    .text = L’accès aux applications qui ne dépend que de ce groupe prend fin.
+    .summary =
+        { $count ->
+            [one] { $count } personne a été retirée de { $group }.
+           *[other] { $count } personnes ont été retirées de { $group }.
+        }
+    .result = Retrait effectué
+console-bulk-resend = Renvoyer l’invitation
+    .question =
+        { $count ->
+            [one] Renvoyer l’invitation à { $count } personne ?
+           *[other] Renvoyer l’invitation à { $count } personnes ?
+        }
+    .text = Le nouveau lien est valable 7 jours. Les liens précédents cessent de fonctionner.
+    .summary =
+        { $count ->
+            [one] Une invitation est en cours d’envoi à { $count } personne.
+           *[other] Une invitation est en cours d’envoi à { $count } personnes.
+        }
+    .result = Invitation en cours d’envoi
+console-bulk-revoke = Révoquer l’invitation
+    .question =
+        { $count ->
+            [one] Révoquer l’invitation de { $count } personne ?
+           *[other] Révoquer les invitations de { $count } personnes ?
+        }
+    .text = Les groupes sont retirés. La connexion n’est possible qu’après une nouvelle invitation.
+    .summary =
+        { $count ->
+            [one] L’invitation de { $count } personne a été révoquée.
+           *[other] Les invitations de { $count } personnes ont été révoquées.
+        }
+    .result = Révoquée
+console-bulk-remind = Envoyer un rappel
+    .question =
+        { $count ->
+            [one] Rappeler à { $count } personne d’ajouter un second facteur ?
+           *[other] Rappeler à { $count } personnes d’ajouter un second facteur ?
+        }
+    .text = Un e-mail demande d’ajouter une clé d’accès ou une application d’authentification.
+    .summary =
+        { $count ->
+            [one] Un rappel est en cours d’envoi à { $count } personne.
+           *[other] Un rappel est en cours d’envoi à { $count } personnes.
+        }
+    .result = Rappel en cours d’envoi
+console-bulk-disable = Désactiver
+    .question =
+        { $count ->
+            [one] Désactiver { $count } personne ?
+           *[other] Désactiver { $count } personnes ?
+        }
+    .text = Les sessions prennent fin et la connexion devient impossible. Les mots de passe d’application, jetons et invitations cessent de fonctionner. Les méthodes et les groupes sont conservés : vous pourrez réactiver ces comptes.
+    .summary =
+        { $count ->
+            [one] { $count } personne a été désactivée.
+           *[other] { $count } personnes ont été désactivées.
+        }
+    .result = Compte désactivé
+console-bulk-choose-group = Choisir un groupe
+console-bulk-no-groups = Créez d’abord un groupe
+console-bulk-affected = Personnes concernées
+console-bulk-skipped =
+    { $count ->
+        [one] { $count } personne ignorée
+       *[other] { $count } personnes ignorées
+    }
+    .already-member = Déjà dans le groupe.
+    .not-member = N’est pas dans le groupe.
+    .disabled = Le compte est désactivé.
+    .accepted = A accepté l’invitation.
+    .revoked = L’invitation a été révoquée.
+    .own-account = C’est votre propre compte.
+    .has-role = A un rôle : seul un administrateur peut le faire.
+console-bulk-remaining = Il en reste { $count }. Vous pourrez continuer après cette étape.
+console-bulk-nothing-to-do = Cela ne changerait rien pour ces personnes.
+console-bulk-nothing-changed = Rien n’a été modifié.
+console-bulk-nobody = Aucune sélection
+    .text = Sélectionnez des personnes dans la liste, puis une action
+console-bulk-result = Résultat
+console-bulk-back = Retour aux personnes
+console-bulk-continue = Continuer avec les autres
+console-invite = Inviter
+    .button = Envoyer l’invitation
+console-invite-again = Inviter à nouveau
+console-invite-address = Adresse e-mail
+console-invite-name = Nom (facultatif)
+console-invite-user-name = Nom d’utilisateur (facultatif)
+    .hint = Il ne peut plus être modifié après la première connexion. Par défaut, il est tiré de l’adresse e-mail.
+console-invite-language = Langue de l’e-mail
+console-invite-many = Beaucoup de monde ?
+    .text = Invitez en une fois toutes les personnes d’un fichier. Un aperçu s’affiche d’abord.
+console-release = Libérer une adresse réservée
+    .question = L’adresse a appartenu à quelqu’un d’autre ?
+    .text = Les anciennes adresses restent réservées pour que personne n’hérite de leurs accès.
+    .warning = Un nouveau compte pourra alors avoir cette adresse. Les applications qui identifient les personnes par leur adresse risquent de lui donner les données de l’ancien compte.
+    .done = L’adresse { $address } a été libérée.
+console-import = Importer un CSV
+    .preview = Aperçu
+    .question =
+        { $count ->
+            [one] Inviter { $count } personne ?
+           *[other] Inviter { $count } personnes ?
+        }
+    .lede = Rien n’a encore été enregistré ni envoyé.
+    .send =
+        { $count ->
+            [one] Envoyer { $count } invitation
+           *[other] Envoyer { $count } invitations
+        }
+console-import-file = Fichier CSV
+    .hint = Jusqu’à 10 000 personnes, enregistré en UTF-8.
+console-import-groups = Groupes pour toutes les personnes du fichier
+console-import-format = Format du fichier
+    .columns = La première ligne nomme les colonnes : « email » et, au besoin, « name » et « language ».
+    .all-columns = La première ligne nomme les colonnes : « email » et, au besoin, « name », « groups », « username » et « language ».
+    .exports = Les exports de Google Workspace et de Microsoft Entra fonctionnent tels quels.
+console-import-nobody = Personne à inviter
+    .button = Choisir un autre fichier
+console-import-counts = Nouvelles : { $new }. Déjà invitées : { $again }.
+console-import-new = Nouveau
+console-import-again = Déjà invité
+console-import-new-groups = Groupes qui seront créés
+console-import-removed-groups = Groupes retirés aux personnes déjà invitées
+console-import-ignored-columns = Colonnes ignorées
+console-import-already-invited =
+    { $count ->
+        [one] { $count } personne a déjà cette invitation.
+       *[other] { $count } personnes ont déjà cette invitation.
+    }
+
+## Console: a person
+
+console-person = Personne
+console-person-state = Actif
+    .invited = Invité
+    .disabled = Désactivé
+console-person-never-signed-in = Aucune connexion
+console-person-last-active = Dernière activité : { $time }
+console-person-details = Détails
+    .created = Création
+    .inviter = Invitation de
+    .former-addresses = Anciennes adresses
+    .id = ID
+console-person-no-groups = Dans aucun groupe
+console-person-can-sign-in = { $name } peut se connecter.
+    .passkey = Une clé d’accès est configurée.
+    .key = Il lui faut un code par e-mail et un second facteur.
+    .second-factor = Le compte a un second facteur, mais pas de clé d’accès.
+    .email = Le compte n’a pas de second facteur.
+    .recovery-code = Il ne lui reste que des codes de récupération.
+    .trusted-browser = Seul un navigateur de confiance fonctionne.
+    .recovery-link = Seul le lien de récupération fonctionne.
+console-person-may-have-trouble = { $name } peut avoir du mal à se connecter.
+    .works = Ce qui reste possible : { $methods }.
+console-person-cannot-sign-in = { $name } ne peut pas se connecter.
+console-person-method = clé d’accès
+    .second-factor = code par e-mail avec second facteur
+    .recovery-code = code de récupération
+    .trusted-browser = navigateur de confiance
+    .email = code par e-mail
+    .recovery-link = lien de récupération
+    .invitation = invitation
+console-person-check-mail = Vérifier le serveur de messagerie
+console-reason-disabled = Le compte est désactivé.
+console-reason-invited = L’invitation est valable jusqu’au { $time }.
+console-reason-invitation-expired = L’invitation a expiré.
+console-reason-invitation-revoked = L’invitation a été révoquée.
+console-reason-waits = Après des tentatives infructueuses, la méthode « { $method } » est bloquée jusqu’au { $time }.
+console-reason-locked = Après 50 tentatives infructueuses, la méthode « { $method } » est bloquée.
+console-reason-recovery-link-needed = Plus aucun second facteur ne fonctionne : il faut un lien de récupération.
+console-reason-recovery-link-issued = Un lien de récupération est valable jusqu’au { $time }.
+console-reason-suspended = Des méthodes sont suspendues après un signalement. La personne les examine sur sa page Sécurité.
+console-reason-unsupported = Cette installation ne prend plus en charge « { $method } ».
+console-reason-damaged = Les données de « { $method } » sont endommagées. Supprimez cette méthode.
+console-reason-other-host = « { $method } » ne fonctionne que sur l’ancien hôte du portail, { $host }.
+console-reason-cloned = Une clé de sécurité a été refusée, car il en existe peut-être une copie. Remplacez-la.
+console-reason-approved-key = Les applications qui exigent une clé d’accès restent fermées jusqu’à l’ajout et l’approbation d’une nouvelle clé.
+console-reason-role-key = Son rôle ne fonctionnera qu’avec une clé confirmée.
+console-reason-address-not-verified = Un administrateur a saisi cette adresse. Aucune application ne s’ouvre avant la saisie d’un code envoyé à celle-ci.
+console-reason-second-factor = Le portail exige un second facteur, que la personne doit d’abord ajouter.
+console-reason-no-recovery-codes = Tous les codes de récupération ont été utilisés.
+console-reason-longer-codes = Après de nombreuses tentatives infructueuses, les codes par e-mail comportent 8 chiffres.
+console-reason-limit = Trop de codes ont été demandés pour cette adresse. Un nouveau navigateur n’en obtient aucun avant le { $time }.
+    .portal = Le portail a atteint sa limite horaire d’e-mails. Un nouveau navigateur n’obtient aucun code avant le { $time }.
+    .browser = L’un de ses navigateurs a demandé trop de codes et n’en obtient aucun avant le { $time }.
+    .network = Le réseau de sa dernière connexion a demandé trop de codes. Un nouveau navigateur n’y en obtient aucun avant le { $time }.
+console-reason-sessions = Le réseau de sa dernière connexion a ouvert trop de sessions et doit attendre jusqu’au { $time }.
+console-reason-mail-down = Aucun e-mail ne peut être envoyé, car le serveur de messagerie ne fonctionne pas : { $reply }
+console-reason-email-rejected = Le serveur de messagerie a rejeté le dernier e-mail envoyé à cette adresse : { $reply }
+console-reason-email-delayed = Le dernier e-mail destiné à cette adresse n’a pas encore pu être envoyé : { $reply }
+console-reason-email-expired = Le dernier e-mail destiné à cette adresse n’a pas pu être envoyé à temps.
+console-reason-store = Les connexions peuvent échouer pour tout le monde, car le stockage a un problème : { $problem }
+console-person-methods = Méthodes de connexion
+    .none = Aucun second facteur
+console-person-assign-token = Attribuer un jeton matériel
+console-person-token = Jeton matériel { $serial }
+    .waiting = Attribué, mais pas encore confirmé par la personne
+console-person-recovery-codes = Codes de récupération
+    .left = Restants : { $count }
+console-person-factor = Ajout le { $time }
+    .provider = Fournisseur déclaré : { $provider }
+    .suspended = Suspendue
+    .not-approved = Non approuvée
+    .confirmed = Confirmée pour le rôle
+    .not-confirmed = Non confirmée pour le rôle
+console-person-applications = Peut en ouvrir { $allowed } sur { $total }
+    .none = Aucune application pour le moment
+    .name = Application
+    .level = Niveau requis
+    .access = Accès
+console-person-allowed = Autorisé
+    .public = Accès public
+    .everyone = Autorisé pour tous les comptes
+    .through = Autorisé via { $group }
+    .address = Autorisé par l’adresse e-mail
+    .domain = Autorisé via le domaine { $domain }
+console-person-refused = Ne fait pas partie des personnes admises
+    .group = Pas dans { $group }
+    .groups = Pas dans { $groups } ni dans { $last }
+    .no-rule = Aucune règle ne couvre l’URL
+    .disabled = Compte désactivé
+console-person-needs = Second facteur nécessaire
+    .passkey = Clé d’accès nécessaire
+    .email = Code par e-mail d’abord nécessaire
+    .factor-from = Second facteur nécessaire dès le { $day }
+    .passkey-from = Clé d’accès nécessaire dès le { $day }
+console-person-check-url = Vérifier une URL
+    .hint = Derrière un proxy inverse, un chemin peut avoir sa propre règle.
+    .button = Vérifier
+console-person-devices = Appareils
+    .none = Aucun appareil connecté
+console-person-programs = Accès des programmes
+    .api-token = Jeton d’API « { $name } »
+    .app-passwords = Mots de passe d’application : { $count }
+console-person-activity = Activité
+    .recent = Activité récente
+    .none = Aucune activité pour le moment
+    .audit-log = Ouvrir dans le journal d’audit
+    .hint = Ceci est le journal d’activité de la personne. Les applications ouvertes et les changements de groupes figurent dans le journal d’audit.
+console-person-unlock = Débloquer
+    .done = Les tentatives infructueuses de { $name } ont été remises à zéro.
+console-person-remind = Envoyer un rappel
+    .done = Un rappel est en cours d’envoi à { $address }.
+console-person-resend = Renvoyer l’invitation
+    .done = Une nouvelle invitation est en cours d’envoi à { $address }.
+console-person-invite-again = Inviter de nouveau
+console-person-revoke-invitation = Révoquer l’invitation
+    .question = Révoquer l’invitation de { $name } ?
+    .text = Son lien cesse de fonctionner. La personne ne pourra se connecter qu’après une nouvelle invitation.
+    .done = L’invitation de { $name } a été révoquée.
+console-person-remove-factor = Supprimer
+    .question = Supprimer « { $method } » pour { $name } ?
+    .kept = Il lui reste : { $methods }.
+    .last-key = C’est sa dernière clé approuvée. Les applications qui exigent une clé d’accès restent fermées jusqu’à l’approbation d’une nouvelle clé.
+    .role = Son rôle cesse de fonctionner jusqu’à la confirmation d’une autre clé.
+    .text = Les sessions qui ont utilisé cette méthode sont fermées, et aucun navigateur ne reste de confiance. La personne est informée par e-mail.
+    .done = La méthode « { $method } » de { $name } a été supprimée.
+console-person-only-factor = C’est le seul second facteur de { $name }. Sans lui, aucune connexion n’est possible tant que vous n’avez pas créé un lien de récupération.
+    .with-codes = C’est le seul second facteur de { $name }. Sans lui, il faudra un code ou un lien de récupération pour se connecter.
+console-person-locked-out = Ensuite, { $name } ne pourra pas se connecter tant que vous n’aurez pas créé un lien de récupération.
+console-person-reset-factors = Supprimer toutes les méthodes
+    .question = Supprimer toutes les méthodes de connexion de { $name } ?
+    .methods = Seront supprimés : { $methods }.
+    .done = Toutes les méthodes de connexion de { $name } ont été supprimées.
+console-person-access-ends = Toutes les sessions sont fermées et tous les mots de passe d’application sont annulés.
+console-person-sign-out = Déconnecter
+    .question = Déconnecter { $name } de { $device } ?
+    .text = L’appareil a été utilisé en dernier depuis { $network }. Sa session est fermée et il n’est plus de confiance.
+    .applications = Il perd l’accès à { $names }.
+    .done = L’appareil de { $name } a été déconnecté.
+console-person-end-sessions = Déconnecter partout
+    .question = Déconnecter { $name } partout ?
+    .text = Toutes les sessions sont fermées, et aucun navigateur ne reste de confiance. Les méthodes de connexion et les mots de passe d’application continuent de fonctionner.
+    .tokens = Jetons d’API révoqués
+    .done = Toutes les sessions de { $name } ont été fermées.
+console-person-disable = Désactiver
+    .question = Désactiver { $name } ?
+    .text = La personne ne peut plus se connecter. Ses sessions, mots de passe d’application et clés d’API cessent aussitôt de fonctionner.
+    .invited = Son invitation est révoquée.
+    .kept = Le compte garde ses méthodes, ses groupes et son historique, et vous pouvez le réactiver. Son adresse ne peut pas servir à créer un autre compte.
+    .done = Le compte de { $name } a été désactivé.
+console-person-enable = Activer
+    .question = Activer { $name } ?
+    .text = La personne peut se reconnecter et ses clés d’API fonctionnent à nouveau. Les anciennes sessions et les anciens mots de passe d’application ne sont pas rétablis.
+    .invited = La personne ne s’est jamais connectée : il lui faudra une nouvelle invitation.
+    .done = Le compte de { $name } a été activé.
+console-person-delete = Supprimer le compte
+    .question = Supprimer le compte de { $name } ?
+    .warning = Cette action est irréversible. En cas de départ, désactivez plutôt le compte.
+    .text = Le compte est supprimé avec ses méthodes, ses groupes et ses sessions, et ses clés d’API sont suspendues. Le journal d’audit conserve ses événements.
+    .done = Le compte de { $name } a été supprimé.
+console-person-own-account = Il s’agit de votre propre compte.
+console-person-loses-applications = La personne perd l’accès à { $names }.
+console-person-loses-groups = La personne est retirée de { $names }.
+console-person-loses-api-tokens = { $count ->
+            [one] Son jeton d’API est révoqué.
+           *[other] Ses { $count } jetons d’API sont révoqués.
+        }
+console-person-loses-issued = Les invitations en attente et les liens de récupération que la personne a émis cessent de fonctionner.
+console-person-and-more = { $names } et { $count } de plus
+console-person-recovery = Créer un lien de récupération
+    .question = Créer un lien de récupération pour { $name } ?
+    .warning = Vérifiez d’abord qui fait la demande, par exemple en visioconférence.
+    .text = Avec le lien et un code par e-mail, { $name } peut se connecter une fois et ajouter une nouvelle méthode. Ses autres sessions et ses mots de passe d’application sont alors annulés.
+    .lost = Méthodes perdues à supprimer
+    .lost-hint = Elles cessent aussitôt de fonctionner, tout comme les sessions qui les ont utilisées.
+console-person-recovery-link = Lien de récupération
+    .title = Transmettez ce lien à { $name }
+    .text = Il ne sert qu’une fois, reste valable 24 heures et ne sera plus affiché. Ne l’envoyez pas à la messagerie du compte.
+    .removed = Méthodes supprimées : { $methods }.
+    .back = Retour à { $name }
+console-person-edit = Modifier les détails
+console-person-set-name = Modifier le nom
+    .hint = Sans nom, le nom d’utilisateur est affiché.
+    .done = Le nom est maintenant { $name }.
+    .removed = Le nom a été supprimé.
+console-person-set-address = Modifier l’adresse e-mail
+    .label = Nouvelle adresse e-mail
+    .hint = Cela déconnecte { $name } partout et annule ses mots de passe d’application. Aucune application ne s’ouvre avant la saisie d’un code envoyé à la nouvelle adresse.
+    .invited = Une invitation encore valable est envoyée à la nouvelle adresse, et son ancien lien cesse de fonctionner.
+    .done = L’adresse de { $name } est maintenant { $address }.
+console-person-set-groups = Modifier les groupes
+    .link = Modifier
+    .hint = Les groupes déterminent les applications que la personne peut ouvrir.
+    .unchanged = Les groupes de { $name } sont inchangés.
+    .joined = { $name } fait maintenant partie de { $joined }.
+    .left = { $name } ne fait plus partie de { $left }.
+    .both = { $name } fait maintenant partie de { $joined }, et ne fait plus partie de { $left }.
+console-person-role = Rôle
+    .none = Aucun
+    .help-desk = Invite, débloque, dépanne et désactive les personnes sans rôle.
+    .auditor = Lit tout, y compris le journal d’audit, et ne modifie rien.
+    .administrator = Peut tout faire, y compris attribuer des rôles.
+console-person-grant-role = Attribuer un rôle
+    .change = Modifier le rôle
+    .key = Empreinte de sa clé (facultatif)
+    .hint = Un rôle ne fonctionne qu’avec une clé confirmée. Demandez à la personne de vous en lire l’empreinte, maintenant ou plus tard.
+    .replaces = Le passage à un autre rôle que celui d’administrateur annule aussi les invitations en attente et les liens de récupération émis par la personne.
+    .done = { $name } a maintenant le rôle « { $role } ».
+console-person-revoke-role = Révoquer le rôle
+    .question = Révoquer le rôle de { $name } ?
+    .text = La personne perd l’accès à la console d’administration.
+    .done = Le rôle de { $name } a été révoqué.
+console-person-approve-key = Approuver une clé
+    .text = Une clé approuvée ouvre les applications qui exigent une clé d’accès.
+    .with-role = Une clé approuvée ouvre les applications qui exigent une clé d’accès. Elle est aussi confirmée pour le rôle de la personne.
+    .hint = Demandez à { $name } de vous la lire. Sa page Sécurité l’affiche dès que la clé a été ajoutée ou vérifiée.
+    .done = La clé de { $name } a été approuvée.
+
+## Console: email and settings
+
+console-last-email = Dernier e-mail
+console-email-none = Aucun enregistré pour cette adresse.
+console-email-send-test = Envoyer un test
+console-email-sent-ago = Envoyé { $ago }
+console-email-sent-on = Envoyé le { $day }
+console-email-waiting = En attente d’envoi
+console-email-rejected = Rejeté : { $reply }
+console-email-expired = N’a pas pu être envoyé
+console-email-status = Accepté par le serveur de messagerie
+    .retrying = Pas encore envoyé, nouvel essai prévu
+    .rejected = Rejeté par le serveur de messagerie
+console-email-kind = Notification
+    .code = Code à usage unique
+    .invitation = Invitation
+    .reminder = Rappel
+    .api-key = Clé d’API
+    .test = E-mail de test
+console-test-email-send = Envoyer un e-mail de test
+console-test-email-to = Destinataire
+console-test-email-sent = Le serveur de messagerie a accepté un e-mail de test pour { $address }. S’il n’arrive pas, vérifiez les courriers indésirables et le journal du serveur.
+console-test-email-in-outbox = L’e-mail de test se trouve dans la boîte d’envoi de la démo.
+console-settings-intro = Pour changer un paramètre, modifiez le fichier de configuration ou sa variable d’environnement, puis redémarrez Postern.
+console-settings-not-set = Non défini
+console-settings-yes = Oui
+console-settings-no = Non
+console-settings-working = Fonctionne
+console-settings-mail-server = Serveur de messagerie
+console-settings-mail-state = Aucun envoi ces dernières 24 heures
+    .failing = Les e-mails ne peuvent pas être envoyés
+    .demo = Aucun : la démo affiche les e-mails dans sa boîte d’envoi
+console-settings-last-sent = Dernier envoi
+console-settings-last-test = Test réussi
+console-settings-store = Stockage
+    .down = Ne répond pas
+    .embedded = Stockage intégré
+console-settings-portal = Portail
+    .name = Nom
+    .origin = Adresse
+    .support = Contact d’assistance
+console-settings-email = E-mail
+    .sender = Expéditeur
+    .limit = Limite globale
+    .network-limit = Limite par réseau
+    .per-hour = { $count } par heure
+    .no-limit = Aucune
+console-settings-accounts = Comptes
+    .sign-up = Qui peut s’inscrire
+    .open = Tout le monde
+    .closed = Seulement les personnes invitées
+    .listed = Les personnes invitées et { $list }
+    .domains = Domaines de messagerie
+    .address-change = Peut changer son adresse
+    .deletion = Peut supprimer son compte
+    .unused = Supprimer si inutilisé
+console-settings-sign-in = Connexion
+    .second-factor = Second facteur obligatoire
+    .idle = Délai d’inactivité
+    .lifetime = Durée maximale d’une session
+    .trust = Navigateurs de confiance
+console-settings-history = Conservation
+    .activity = Activité des comptes
+    .audit-size = Taille maximale du journal d’audit
+    .bytes = { $count } octets
+    .mebibytes = { $count } Mio
+console-settings-features = Fonctions facultatives
+    .walkthrough = Visite guidée
+    .vault = Coffre-fort
+    .quorum = Quorum
+    .clients = API MFA
+    .off = Désactivé
+    .accounts = Personnes ayant un compte
+    .everyone = Tout le monde
+
+## Console: groups and pickers
+
+console-no-groups = Aucun groupe pour le moment
+console-search-groups = Rechercher un groupe
+console-choose-from-groups = { $count ->
+    [one] Afficher { $count } autre groupe
+   *[other] Choisir parmi { $count } groupes
+    }
+console-picker-search = Rechercher par nom ou e-mail
+console-picker-nobody = Personne ne correspond à cette recherche.
+console-picker-first = { $shown } sur { $total }. Lancez une recherche pour trouver les autres.
+console-picker-invited = Invitation envoyée
+console-picker-disabled = Compte désactivé
+console-picker-has-role = A un rôle
+console-group = Groupe
+console-groups-intro = Réunissez des personnes dans un groupe, puis donnez à ce groupe l’accès à des applications.
+console-no-matching-groups = Aucun groupe ne correspond à cette recherche.
+console-group-count = { $count ->
+        [one] { $count } groupe
+       *[other] { $count } groupes
+    }
+console-group-description = Description
+    .optional = Description (facultatif)
+console-group-members = Membres
+console-group-member-count = { $count ->
+        [one] { $count } membre
+       *[other] { $count } membres
+    }
+console-group-member-email = E-mail
+console-group-member-status = État
+console-group-member-active = Compte actif
+console-group-no-members = Ce groupe n’a aucun membre.
+console-group-in-people = Afficher dans Personnes
+console-group-no-applications = Aucune application
+console-group-opens = Applications accessibles
+console-group-opens-nothing = Aucune application ne mentionne ce groupe. L’accès se règle sur la page de chaque application.
+console-group-some-paths = Certains chemins
+console-group-add-people = Ajouter des personnes
+console-group-already-member = Membre
+console-group-continue = Continuer
+console-group-remove = Retirer
+    .described = Retirer { $name } du groupe
+console-new-group = Nouveau groupe
+console-create-group = Créer le groupe
+console-group-created = Le groupe { $name } a été créé.
+console-group-name-hint = Jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas. Sans espaces.
+console-edit-group = Modifier le groupe
+console-group-rename-warning = Les applications voient ce nom. Si vous le changez, changez-le aussi dans celles qui s’en servent pour accorder des droits. Les membres et les règles d’accès dans Postern sont conservés.
+console-group-in-file = Un fichier de configuration mentionne ce groupe. Pour le renommer ou le supprimer, modifiez d’abord le fichier.
+console-group-saved = Le groupe { $name } a été enregistré.
+console-group-renamed = Le groupe { $old } a été renommé en { $name }.
+console-group-delete = Supprimer
+console-delete-group = Supprimer le groupe
+    .question = Supprimer le groupe { $name } ?
+    .impossible = Le groupe { $name } ne peut pas encore être supprimé
+    .unused = Il n’a aucun membre et aucune application ne le mentionne.
+    .members = { $count ->
+        [one] { $count } personne perd ce groupe :
+       *[other] { $count } personnes perdent ce groupe :
+    }
+    .effect = Ses membres gardent l’accès aux mêmes applications, mais perdent les droits qu’une application accorde d’après le nom du groupe. Cette action est irréversible.
+console-group-more-members = { $count ->
+        [one] et { $count } autre
+       *[other] et { $count } autres
+    }
+console-group-in-use = Ces applications admettent le groupe. Retirez-le d’abord de leurs règles.
+console-group-back = Retour au groupe
+console-group-deleted = Le groupe { $name } a été supprimé.
+
+## Console: applications
+
+console-app = Application
+console-app-openid = OpenID Connect
+    .hint = L’application a un paramètre pour l’authentification unique, OIDC ou OAuth.
+console-app-proxy = Proxy inverse
+    .hint = nginx, Caddy, Traefik ou HAProxy vérifie chaque requête. L’application reste inchangée.
+    .not-ready = Il faut une public_origin en https et le domaine de l’application dans gate.cookie_domains. Modifiez ces paramètres, puis redémarrez Postern.
+console-app-source =
+    .config-file = Fichier de configuration
+    .rules-file = Fichier de règles
+    .demo = Démo
+console-app-none = Aucune application
+    .text = Les applications utilisent OpenID Connect ou se trouvent derrière un proxy inverse.
+console-app-search = Rechercher un nom ou une adresse
+console-app-search-people = Rechercher des personnes
+console-app-no-match = Aucun résultat
+console-app-range = { $first } à { $last } sur { $total }
+console-app-filter =
+    .all = Toutes
+    .warnings = Avec avertissements
+console-app-warnings =
+    { $count ->
+        [one] { $count } avertissement
+       *[other] { $count } avertissements
+    }
+console-app-column =
+    .address = Adresse
+    .who = Qui
+    .level = Niveau
+    .email = E-mail
+    .reaches = Meilleure méthode
+    .access = Accès
+console-app-last-request = Dernière requête
+    .label = Dernière requête :
+console-app-no-request = Aucune requête
+console-app-no-recent-request = Aucune requête récente
+console-app-connected = Connectée
+console-app-connection = Connexion
+console-app-activity = Activité
+console-app-open = Ouvrir
+console-app-edit = Modifier les paramètres
+console-app-add = Ajouter une application
+    .lede = Comment se connecte-t-elle ?
+console-app-added-proxy = { $name } a été ajoutée. Elle sera protégée dès que votre proxy aura la configuration ci-dessous.
+console-app-added-openid = { $name } a été ajoutée. Saisissez ces valeurs dans l’application.
+console-app-optional = { $label } (facultatif)
+console-app-name-hint = Il s’affiche lors de la connexion.
+console-app-description = Description
+    .hint = Affichée sur la tuile de l’application.
+console-app-start-page = Page d’accueil
+    .hint = La destination de la tuile. Par défaut, le premier hôte de l’application.
+console-app-hosts = Hôtes
+    .hint = Un par ligne. Un hôte retiré n’admet plus personne.
+console-app-hosts-within = Un par ligne, sans https://, et dans { $domains }.
+console-app-host-removed = { $host } n’admet plus personne.
+console-app-redirect-uris = URI de redirection
+    .hint = Une par ligne, exactement comme l’application l’envoie. Elle l’appelle peut-être URL de rappel.
+console-app-allow-http = Autoriser http sur un réseau privé
+    .hint = Les codes d’autorisation circulent alors sans chiffrement.
+console-app-client-type = Type
+    .confidential = Serveur
+    .confidential-hint = Conserve un secret client. Convient à la plupart des applications.
+    .public = Application web ou native
+    .public-hint = N’a pas de secret et utilise PKCE.
+console-app-post-logout-uris = URI de redirection après déconnexion
+    .hint = Où l’application peut renvoyer les personnes après la déconnexion, une par ligne.
+console-app-backchannel-uri = URI de déconnexion par canal arrière
+    .hint = L’application y est avertie quand une session prend fin ou perd son accès.
+console-app-algorithm = Signature des jetons d’identité
+console-app-refresh-lifetime = Durée des jetons d’actualisation
+console-app-save = Enregistrer les paramètres
+console-app-saved = Les paramètres ont été enregistrés.
+console-app-values = Valeurs pour l’application
+console-app-issuer = Émetteur
+console-app-discovery = URL de découverte
+console-app-client-id = ID client
+console-app-scopes = Portées
+    .granted = Portées toujours accordées
+console-app-endpoints = Points de terminaison
+    .hint = Pour les applications sans découverte.
+console-app-secret = Secret client
+    .hidden = Affiché une seule fois.
+    .none = Aucun. L’application doit utiliser PKCE.
+    .once = Copiez le secret maintenant. Il ne sera plus affiché.
+console-app-done = Terminé
+console-app-replace-secret = Remplacer le secret
+    .both = Vous obtenez un nouveau secret. L’actuel reste valable, donc aucune connexion n’échoue.
+    .then = Saisissez le nouveau secret dans l’application, puis supprimez ici le précédent.
+console-app-replace-secret-question = Remplacer le secret de { $name } ?
+console-app-secret-replaced = { $name } a un nouveau secret. Le précédent reste valable jusqu’à sa suppression.
+console-app-remove-secret = Supprimer le secret précédent
+    .done = Le secret précédent a été supprimé.
+console-app-remove-secret-question = Supprimer le secret précédent de { $name } ?
+console-app-remove-secret-text = Il cesse aussitôt de fonctionner. Si { $name } l’utilise encore, personne ne pourra s’y connecter avant la saisie du nouveau.
+console-app-portal-address = Adresse de Postern
+console-app-header =
+    .id = En-tête avec l’ID de la personne
+    .email = En-tête avec l’adresse e-mail de la personne
+console-app-configuration = Configuration à coller
+    .hint = Les premières lignes de chaque fichier indiquent où le placer et quoi ajouter pour chaque application.
+console-app-proxy-checks = Avant la mise en service
+    .trusted = Ajoutez l’adresse IP du proxy à trusted_proxies.
+    .address = Les fichiers joignent Postern en HTTP simple. Modifiez son adresse si le proxy tourne sur une autre machine ou dans un conteneur.
+    .direct = Rendez l’application joignable uniquement par le proxy. Un accès direct permet de se faire passer pour n’importe qui.
+    .hosts = Ne la servez que sur ses propres hôtes, sinon les règles d’un autre hôte peuvent l’ouvrir.
+console-app-refusals = Refus récents
+    .none = Aucune requête n’a été refusée ces 30 derniers jours.
+console-app-reason =
+    .passkey = Il faut une clé d’accès
+    .second-factor = Il faut un second facteur
+    .not-admitted = Accès non accordé
+    .email-code = Il faut d’abord un code par e-mail
+    .fresh = Il faut une vérification récente
+    .no-rule = Aucune règle ne couvre la requête
+    .ambiguous-path = Le chemin est ambigu
+console-app-events = Derniers événements
+console-app-open-audit-log = Ouvrir dans le journal d’audit
+console-app-nobody = Personne n’est admis
+console-app-path-rules-differ = Les règles de chemin peuvent admettre d’autres personnes.
+console-app-check = Vérifier l’accès
+    .lede = Ce qui se passe si une personne se connecte avec sa méthode la plus forte.
+    .person = Personne
+    .url = URL
+    .button = Vérifier
+    .profile = Voir la personne
+    .invited = L’invitation n’a pas encore été acceptée.
+console-app-check-person = Vérifier l’accès : { $name }
+console-app-can-open = { $name } y a accès.
+console-app-cannot-open-yet = { $name } n’y a pas encore accès.
+console-app-cannot-open = { $name } n’y a pas accès.
+console-app-claims = Attributs (claims)
+    .hint = Ce que l’application apprend si elle demande toutes les portées.
+console-app-delete = Supprimer l’application
+    .tokens = Plus personne ne peut s’y connecter et ses jetons cessent de fonctionner. Ses propres sessions durent jusqu’à ce qu’elle y mette fin.
+    .final = Ses règles et ses paramètres sont perdus. Ses événements restent dans le journal d’audit.
+console-app-delete-question = Supprimer { $name } ?
+console-app-delete-hosts = Votre proxy refusera toute requête vers { $hosts }.
+console-app-delete-people =
+    { $count ->
+        [one] { $count } personne perd l’accès
+       *[other] { $count } personnes perdent l’accès
+    }
+console-app-deleted = { $name } a été supprimée.
+console-app-invited = Invitation envoyée
+console-app-request-refused = Requête refusée
+console-app-invalid = Vérifiez « { $label } ». { $expectation }
+
+## Console: who may open an application
+
+console-access-who-can-open = Qui y a accès
+console-access-title = Qui a accès à { $name }
+console-access-initial-hint = Vous pourrez ajouter des personnes une à une plus tard.
+console-access-admitted = { $count ->
+    [0] Aucune personne active n’est admise.
+    [one] { $count } personne active est admise.
+   *[other] { $count } personnes actives sont admises.
+    }
+console-access-everyone = Tous les comptes
+console-access-domain = Tout le domaine { $domain }
+console-access-nobody = Personne
+console-access-anyone = Tout le monde
+    .hint = Public, sans connexion.
+console-access-add-person = Ajouter une personne
+console-access-search = Nom, adresse e-mail ou domaine
+console-access-found = Personnes correspondant à « { $search } »
+console-access-whole-domain = Domaine entier
+console-access-chosen = Déjà dans la sélection
+console-access-required-level = Niveau requis
+console-access-level = Niveau
+    .email = Un code par e-mail.
+    .second-factor = Avec une appli ou un jeton.
+    .passkey = Résiste à l’hameçonnage.
+console-access-can-meet = { $count ->
+    [one] { $count } sur { $total } l’atteint.
+   *[other] { $count } sur { $total } l’atteignent.
+    }
+console-access-fresh = Redemander une vérification
+    .never = Pas pendant une session
+console-access-after = Après { $age }
+console-access-within = vérification datant de { $age } au plus
+console-access-rules = Règles de chemin
+    .hint = La première règle qui correspond s’applique.
+console-access-path = Chemin
+    .hint = Par exemple /admin. La règle couvre aussi tout ce qui se trouve en dessous.
+console-access-who = Qui
+console-access-all-paths = Tous les chemins
+console-access-other-paths = Tous les autres chemins
+console-access-no-sign-in = Sans connexion
+console-access-add-rule = Ajouter une règle
+console-access-new-rule = Ajouter une règle de chemin
+console-access-edit-rule = Modifier la règle pour { $path }
+console-access-remove-rule = Supprimer la règle
+console-access-admits-chosen = Personnes choisies
+    .hint = Seulement la sélection ci-dessous.
+console-access-same = Comme { $name }
+    .hint = Même si cela change.
+console-access-groups-and-people = Groupes et personnes
+    .hint = Seulement pour « Personnes choisies ».
+console-access-methods = Méthodes HTTP
+    .hint = Sans sélection, la règle les couvre toutes.
+console-access-position = Position
+console-access-position-before = Avant { $path }
+console-access-position-last = En dernier
+console-access-invalid-path = Saisissez un chemin qui commence par une barre oblique, par exemple /admin. Les jokers et les échappements ne sont pas pris en charge.
+console-access-contradiction = Ces choix se contredisent. Ne sélectionnez des groupes et des personnes qu’avec « Personnes choisies ». Un chemin ouvert à tous n’a ni niveau ni vérification propres.
+console-access-too-many = Sélectionnez au plus { $count } groupes, personnes et domaines valides.
+console-access-invalid-date = Saisissez une date de début future, ou choisissez « Maintenant ».
+console-access-review = Vérifier les modifications
+    .hint = Vous verrez qui est concerné avant tout enregistrement.
+console-access-not-saved = Rien n’a encore été enregistré.
+console-access-unchanged = Ces réglages sont déjà enregistrés
+console-access-back = Retour à { $name }
+console-access-ask-level = { $level ->
+    [3] Exiger une clé d’accès pour { $name } ?
+   *[other] Exiger un second facteur pour { $name } ?
+    }
+console-access-ask-change = Modifier l’accès à { $name } ?
+console-access-ask-rule = Enregistrer la règle pour { $path } ?
+console-access-ask-remove = Supprimer la règle pour { $path } ?
+console-access-ask-cancel = Annuler le niveau plus strict pour { $name } ?
+console-access-require = { $level ->
+    [3] Exiger une clé d’accès
+   *[other] Exiger un second facteur
+    }
+console-access-save = Enregistrer les modifications
+console-access-keep-level = Garder le niveau actuel
+console-access-becomes = devient
+console-access-becomes-public = Tout le monde pourra ouvrir { $url } sans se connecter.
+console-access-weaker-proof = Cela réduit la protection : une connexion plus faible ou plus ancienne suffira.
+console-access-rules-after = Règles de chemin après cette modification
+console-access-others-at-once = Cela s’applique aussitôt. Seul le niveau peut commencer plus tard.
+console-access-cancelled = N’est plus prévu
+console-access-readiness = { $count ->
+    [one] { $count } personne sur { $total } atteint ce niveau aujourd’hui
+   *[other] { $count } personnes sur { $total } atteignent ce niveau aujourd’hui
+    }
+console-access-would-be-asked = { $level ->
+    [3] Personnes invitées à ajouter une clé d’accès : { $count }.
+   *[other] Personnes invitées à ajouter un second facteur : { $count }.
+    }
+console-access-ready = { $count ->
+    [one] est prête
+   *[other] sont prêtes
+    }
+console-access-not-ready = { $count ->
+    [one] n’est pas prête
+   *[other] ne sont pas prêtes
+    }
+console-access-lose = Personnes qui perdent l’accès
+console-access-gain = Personnes qui obtiennent l’accès
+console-access-lacking = { $level ->
+    [3] Personnes sans clé d’accès
+   *[other] Personnes sans second facteur
+    }
+console-access-email-code = Personnes qui devront peut-être saisir un code reçu par e-mail
+console-access-nobody-affected = Personne n’obtient ni ne perd l’accès
+    .text = Cette modification n’oblige personne à ajouter une méthode de connexion.
+console-access-address = E-mail
+console-access-level-today = Niveau actuel
+console-access-last-active = Dernière activité
+console-access-first-of = { $shown } premières sur { $total }
+console-access-weaker-paths = Ces chemins gardent leur propre règle, moins stricte : { $paths }
+console-access-stronger-proof = Les mots de passe d’application et les jetons qui ne respectent pas la nouvelle règle cesseront de fonctionner.
+console-access-at-once = Cette modification s’applique aussitôt
+console-access-when = À partir de quand ?
+console-access-on-date = À une date
+console-access-date = Date de début (00:00 UTC)
+console-access-until-then = { $level ->
+    [3] D’ici là, les personnes sans clé d’accès sont invitées à en ajouter une, et peuvent passer cette étape.
+   *[other] D’ici là, les personnes sans second facteur sont invitées à en ajouter un, et peuvent passer cette étape.
+    }
+console-access-now = Maintenant
+console-access-from-now = { $level ->
+    [3] Il faudra une clé d’accès pour ouvrir { $name }.
+   *[other] Il faudra un second facteur pour ouvrir { $name }.
+    }
+console-access-remind = { $count ->
+    [one] Écrire à la personne qui n’est pas prête
+   *[other] Écrire aux { $count } personnes qui ne sont pas prêtes
+    }
+console-access-remind-first = Écrire aux { $count } premières personnes qui ne sont pas prêtes
+console-access-announced = { $level ->
+    [3] { $name } exigera une clé d’accès à partir du { $day }.
+   *[other] { $name } exigera un second facteur à partir du { $day }.
+    }
+console-access-change-date = Changer la date
+console-access-cancel-level = Annuler ce changement
+console-access-required = { $level ->
+    [3] { $name } exige désormais une clé d’accès.
+   *[other] { $name } exige désormais un second facteur.
+    }
+console-access-changed = L’accès à { $name } a été modifié.
+console-access-rule-saved = La règle a été enregistrée.
+console-access-rule-removed = La règle a été supprimée.
+console-access-level-cancelled = Le niveau plus strict a été annulé.
+console-access-reminded = { $count ->
+    [one] { $count } personne reçoit un rappel.
+   *[other] { $count } personnes reçoivent un rappel.
+    }
+console-access-not-reminded = { $count ->
+    [one] { $count } personne n’a pas pu recevoir de rappel.
+   *[other] { $count } personnes n’ont pas pu recevoir de rappel.
+    }
+
+## Console: audit log
+
+console-audit-today = Aujourd’hui, { $day }
+console-audit-yesterday = Hier, { $day }
+console-audit-utc = Heures en UTC
+console-audit-times = { $count } fois
+console-audit-details = Détails
+console-audit-time = Heure
+console-audit-actor = Par
+console-audit-subject = Compte
+console-audit-token = Jeton d’API
+console-audit-level = Niveau de la session
+console-audit-address = Adresse e-mail
+console-audit-recorded-name = Nom à ce moment
+console-audit-network = Réseau
+console-audit-event = Événement
+console-audit-request = ID de requête
+console-audit-no-events = Aucun événement récent
+console-audit-no-match = Aucun événement ne correspond à ces filtres
+console-audit-no-match-yet = Aucun résultat pour l’instant
+console-audit-search = Rechercher des événements
+console-audit-period = Période
+console-audit-person = Personne
+console-audit-application = Application
+console-audit-kind = Type d’événement
+console-audit-any-time = Toute période
+console-audit-any-person = Tout le monde
+console-audit-any-application = Toute application
+console-audit-any-kind = Tout événement
+console-audit-search-for-others = Pour une autre personne, recherchez son nom
+console-audit-period-today = Aujourd’hui
+console-audit-period-week = 7 derniers jours
+console-audit-period-30-days = 30 derniers jours
+console-audit-period-this-month = Ce mois-ci
+console-audit-period-last-month = Le mois dernier
+console-audit-period-dates = Choisir des dates
+console-audit-since = Premier jour (UTC)
+console-audit-until = Dernier jour (UTC)
+console-audit-kind-opened = Applications ouvertes
+console-audit-kind-sign-ins = Connexions
+console-audit-kind-failures = Tentatives échouées
+console-audit-kind-warnings = Alertes de sécurité
+console-audit-kind-sessions = Sessions
+console-audit-kind-methods = Méthodes de connexion
+console-audit-kind-accounts = Comptes et invitations
+console-audit-kind-groups = Groupes et rôles
+console-audit-kind-settings = Paramètres des applications
+console-audit-kind-api = Jetons et clés d’API
+console-audit-kind-system = Système
+console-audit-apply = Appliquer
+console-audit-clear = Effacer les filtres
+console-audit-export = Exporter
+console-audit-export-hint = Tous les événements correspondant aux filtres
+console-audit-verify = Vérifier maintenant
+console-audit-intact = Le journal d’audit est intact. Événements vérifiés : { $count }.
+console-audit-older = Événements plus anciens
+console-audit-search-older = Rechercher dans les événements plus anciens
+console-audit-searched-back = Recherche effectuée jusqu’au { $time }.
+console-audit-end = Aucun événement plus ancien ne correspond.
+console-event-account-created = { $subject } a ouvert sa première session.
+console-event-account-deleted = { $actor } a supprimé le compte de { $subject }.
+console-event-own-account-deleted = { $actor } a supprimé son compte.
+console-event-account-disabled = { $actor } a désactivé le compte de { $subject }.
+console-event-account-enabled = { $actor } a réactivé le compte de { $subject }.
+console-event-account-exported = { $actor } a exporté ses données.
+console-event-account-renamed = { $actor } a modifié le nom de { $subject }.
+console-event-own-account-renamed = { $actor } a modifié son nom.
+console-event-account-reported = Quelqu’un a choisi « Ce n’était pas moi » dans un e-mail envoyé à { $subject }.
+console-event-account-unlocked = { $actor } a débloqué le compte de { $subject }.
+console-event-address-changed = { $actor } a remplacé l’adresse e-mail de { $subject } par { $address }.
+console-event-own-address-changed = { $actor } a remplacé son adresse e-mail par { $address }.
+console-event-address-released = { $actor } a libéré l’ancienne adresse { $address }.
+console-event-address-restored = { $subject } a rétabli l’adresse { $address }.
+console-event-admin-token-created = { $actor } a créé le jeton d’API { $name }.
+console-event-admin-token-revoked = { $actor } a révoqué le jeton d’API { $name }.
+console-event-api-key-activated = La clé d’API { $name } de { $address } a été activée.
+console-event-api-key-deleted = { $actor } a supprimé la clé d’API { $name } de { $address }.
+console-event-api-key-disabled = { $actor } a désactivé la clé d’API { $name } de { $address }.
+console-event-api-key-resumed = { $actor } a réactivé la clé d’API { $name } de { $address }.
+console-event-api-key-rotated = La clé d’API { $name } de { $address } a été remplacée.
+console-event-app-password-created = { $actor } a créé le mot de passe d’application { $name }.
+console-event-app-password-removed = { $actor } a supprimé le mot de passe d’application { $name }.
+console-event-application-changed = { $actor } a modifié les paramètres de { $application }.
+console-event-application-level-changed = { $actor } a réglé le niveau de { $application } sur { $level }.
+console-event-application-opened = { $actor } a ouvert { $application }.
+console-event-application-opened-with-password = { $actor } a ouvert { $application } avec un mot de passe d’application.
+console-event-application-registered = { $actor } a ajouté l’application { $application }.
+console-event-application-removed = { $actor } a supprimé l’application { $application }.
+console-event-file-application-changed = Les paramètres de { $application } ont été modifiés dans un fichier de configuration.
+console-event-file-application-registered = L’application { $application } a été ajoutée à un fichier de configuration.
+console-event-file-application-removed = L’application { $application } a été retirée d’un fichier de configuration.
+console-event-secret-removed = { $actor } a supprimé l’ancien secret client de { $application }.
+console-event-secret-replaced = { $actor } a créé un nouveau secret client pour { $application }.
+console-event-events-expired = Des événements ont été supprimés du journal d’audit à la fin de leur durée de conservation.
+console-event-events-dropped = D’anciens événements ont été supprimés du journal d’audit faute de place.
+console-event-audit-exported = { $actor } a exporté des événements du journal d’audit.
+console-event-command-run = { $actor } a exécuté la commande { $name }.
+console-event-factor-added = { $actor } a ajouté la méthode de connexion { $name }.
+console-event-factor-anomaly = Une clé d’accès de { $subject } est désormais synchronisable, ou son compteur de signatures n’a pas augmenté.
+console-event-factor-approved = { $actor } a approuvé la clé d’accès { $name } de { $subject }.
+console-event-own-factor-approved = { $actor } a approuvé sa clé d’accès { $name }.
+console-event-factor-cloned = La clé d’accès { $name } de { $subject } a été refusée, car il en existe peut-être une copie.
+console-event-factor-locked = La connexion au compte de { $subject } avec { $method } a été bloquée après trop d’échecs.
+console-event-factor-removed = { $actor } a supprimé la méthode de connexion { $name } de { $subject }.
+console-event-own-factor-removed = { $actor } a supprimé sa méthode de connexion { $name }.
+console-event-factor-renamed = { $actor } a renommé une méthode de connexion en { $name }.
+console-event-factor-throttled = La connexion au compte de { $subject } avec { $method } a été ralentie après plusieurs échecs.
+console-event-factor-verified = { $actor } a confirmé son identité avec { $method }.
+console-event-factors-reset = { $actor } a supprimé tous les seconds facteurs de { $subject }.
+console-event-group-changed = { $actor } a modifié le groupe { $name }.
+console-event-group-renamed = { $actor } a renommé le groupe { $old } en { $new }.
+console-event-group-created = { $actor } a créé le groupe { $name }.
+console-event-group-deleted = { $actor } a supprimé le groupe { $name }.
+console-event-group-joined = { $actor } a ajouté { $subject } au groupe { $name }.
+console-event-group-left = { $actor } a retiré { $subject } du groupe { $name }.
+console-event-token-assigned = { $actor } a attribué le jeton matériel { $name } à { $subject }.
+console-event-token-deleted = { $actor } a supprimé le jeton matériel { $name }.
+console-event-token-imported = { $actor } a importé le jeton matériel { $name }.
+console-event-token-withdrawn = { $actor } a retiré le jeton matériel { $name } à { $subject }.
+console-event-invitation-revoked = { $actor } a révoqué l’invitation de { $subject }.
+console-event-invitation-sent = { $actor } a invité { $subject }.
+console-event-log-level-changed = { $actor } a réglé le niveau de journalisation sur { $name }.
+console-event-operator-refused = { $actor } a tenté une action d’administration sans autorisation.
+console-event-quorum-code-shown = Un code du quorum { $name } a été affiché.
+console-event-quorum-dealt = Les parts du quorum { $name } ont été créées.
+console-event-quorum-redealt = Les parts du quorum { $name } ont été remplacées.
+console-event-quorum-requested = Quelqu’un a demandé l’approbation du quorum { $name }.
+console-event-codes-renewed = { $actor } a généré de nouveaux codes de récupération.
+console-event-recovery-link-issued = { $actor } a créé un lien de récupération pour { $subject }.
+console-event-recovery-link-redeemed = { $subject } a ouvert une session avec un lien de récupération.
+console-event-refresh-token-reused = Un jeton d’actualisation de { $subject } pour { $application } a été utilisé deux fois, puis révoqué.
+console-event-reminder-sent = { $actor } a rappelé à { $subject } d’ajouter une méthode de connexion.
+console-event-role-granted = { $actor } a attribué le rôle { $role } à { $subject }.
+console-event-role-key-confirmed = { $actor } a confirmé une clé d’accès pour le rôle de { $subject }.
+console-event-role-revoked = { $actor } a retiré le rôle { $role } à { $subject }.
+console-event-sessions-ended = { $actor } a fermé des sessions de { $subject }.
+console-event-own-sessions-ended = { $actor } a fermé des sessions sur ses appareils.
+console-event-sign-in-failed = Une tentative de connexion au compte de { $subject } avec { $method } a échoué.
+console-event-sign-in-failed-somehow = Une tentative de connexion au compte de { $subject } a échoué.
+console-event-sign-in-failed-unknown = Une tentative de connexion a échoué, sans compte connu.
+console-event-signed-in = { $subject } a ouvert une session avec { $method }.
+console-event-signed-out = { $subject } a fermé sa session.
+console-event-signed-out-by-application = { $subject } a fermé sa session depuis { $application }.
+console-event-trust-revoked = { $actor } a retiré sa confiance à un navigateur.
+console-event-signing-keys-rotated = { $actor } a renouvelé les clés de signature.
+console-event-store-restored = { $actor } a restauré une sauvegarde.
+console-event-store-upgraded = Les données ont été migrées depuis une version antérieure.
+console-event-by-command = { $name } (ligne de commande)
+console-event-by-demo = L’administrateur de la démo
+console-event-by-password = Quelqu’un avec le mot de passe d’administration
+console-event-by-somebody = Quelqu’un
+console-event-unknown = (inconnu)
+console-event-with-email = un code reçu par e-mail
+console-event-with-app = une application d’authentification
+console-event-with-token = un jeton matériel
+console-event-with-passkey = une clé d’accès
+console-event-with-recovery-code = un code de récupération
+console-event-with-other = une autre méthode
+console-event-test-email-sent = { $actor } a envoyé un e-mail de test à { $address }.
+
+## Console: hardware tokens and API tokens
+
+console-no-tokens = Aucun jeton matériel pour le moment
+    .text = Un jeton affiche des codes à usage unique, pour les personnes sans téléphone ni clé d’accès. Les jetons s’importent depuis le fichier de clés du fabricant.
+console-search-tokens = Rechercher un numéro de série
+console-no-matching-tokens = Aucun jeton ne correspond.
+console-token-count = { $count ->
+        [one] { $count } jeton
+       *[other] { $count } jetons
+    }
+    .page = { $count ->
+        [one] { $count } jeton sur cette page
+       *[other] { $count } jetons sur cette page
+    }
+console-tokens-all = Tous
+console-token-assigned = Attribué
+console-token-unassigned = Non attribué
+console-token-in-use = Utilisé
+console-token-status = État
+console-token-person = Personne
+console-token-unconfirmed = Pas encore confirmé
+console-token-serial = Numéro de série
+console-token-type = Type
+console-token-assignee = Attribué à
+console-token-seed = Clé secrète
+console-token-seed-encoding = Encodage de la clé secrète
+console-token-hex = Hexadécimal
+console-token-totp = TOTP, { $seconds } secondes
+console-token-hotp = HOTP, à compteur
+console-token-algorithm = Algorithme
+console-token-digits = Chiffres
+console-key-file = Fichier PSKC ou CSV
+    .hint = Colonnes CSV : « serial », « seed » (hexadécimal), « type », « digits », « period », « counter ». Les fichiers de Microsoft Entra, de privacyIDEA et de Yubico fonctionnent aussi.
+console-key-file-password = Mot de passe (facultatif)
+    .hint = Pour un fichier chiffré : son mot de passe, ou sa clé de transport en chiffres hexadécimaux.
+console-token-seed-hint = Elle est fournie par le fabricant et ne sera plus jamais affichée.
+console-import-tokens = Importer un fichier de clés
+    .submit = Importer les jetons
+console-add-token = Ajouter un jeton
+    .submit = Ajouter le jeton
+    .done = Le jeton { $serial } a été ajouté.
+    .known = Le jeton { $serial } figure déjà dans la liste et reste inchangé.
+console-assign-token = Attribuer un jeton
+    .short = Attribuer
+    .submit = Attribuer le jeton
+    .text = Le jeton fonctionne dès que la personne s’est connectée et l’a confirmé avec deux codes.
+    .done = Le jeton { $serial } a été attribué à { $name }, qui doit maintenant le confirmer.
+console-choose-token = Choisir un jeton
+console-no-free-tokens = Aucun jeton n’est disponible
+    .text = Un jeton doit être importé, ou repris à quelqu’un, avant de pouvoir être attribué.
+console-take-back-token = Reprendre
+    .submit = Reprendre le jeton
+    .question = Reprendre le jeton { $serial } ?
+    .confirmed = Cette personne ne pourra plus se connecter avec le jeton, et les sessions qu’il a vérifiées prendront fin. Vous pourrez ensuite l’attribuer à quelqu’un d’autre.
+    .unconfirmed = Cette personne n’a pas confirmé le jeton et se connectera comme avant. Vous pourrez ensuite l’attribuer à quelqu’un d’autre.
+    .only = C’est son seul second facteur. Il lui faudra un lien de récupération pour se reconnecter.
+    .done = Le jeton { $serial } a été repris à { $name }.
+console-delete-token = Supprimer le jeton
+    .short = Supprimer
+    .question = Supprimer le jeton { $serial } ?
+    .text = Ce jeton n’est attribué à personne. Il sera supprimé avec sa clé secrète.
+    .used = Comme il a servi, il ne pourra plus jamais être importé : ses anciens codes seraient de nouveau valables.
+    .done = Le jeton { $serial } a été supprimé.
+console-no-api-tokens = Vous n’avez aucun jeton d’API
+console-api-tokens-own = Ce sont vos propres jetons. Ils ne peuvent jamais faire plus que ce que votre rôle autorise.
+console-api-reference = Référence de l’API
+console-api-tokens-intro = Un jeton permet à un programme d’utiliser l’API d’administration en votre nom. Il ne peut jamais faire plus que ce que votre rôle autorise.
+console-api-tokens-demo = Les jetons d’API appartiennent à un compte doté d’un rôle. L’administrateur de démonstration n’a pas de compte.
+console-api-token = Jeton d’API
+console-new-api-token = Nouveau jeton
+console-create-api-token = Créer le jeton
+console-api-token-scopes = Autorisations
+console-api-token-scopes-hint = Choisissez-en au moins une.
+console-api-token-lifetime = Durée de validité
+console-api-token-days = { $count } jours
+console-api-token-created = Enregistrez ce jeton d’API
+    .text = Il ne sera plus affiché. Envoyez-le comme jeton Bearer dans l’en-tête Authorization.
+console-scope-read = Consulter les personnes, les groupes, les applications et les jetons matériels
+console-scope-support = Inviter des personnes, débloquer, récupérer, désactiver et activer des comptes, et attribuer des jetons matériels
+console-scope-manage = Modifier les applications, les groupes, les adresses et les noms d’utilisateur, supprimer des comptes et importer des jetons matériels
+console-scope-roles = Révoquer des rôles et modifier les comptes qui en ont un. Un jeton ne peut pas attribuer de rôle.
+console-scope-audit = Consulter, exporter et vérifier le journal d’audit
+console-api-token-valid-until = Valable jusqu’au
+console-api-token-expired = Expiré
+console-api-token-name-hint = Le programme qui l’utilisera. Ce nom figure dans le journal d’audit.
+console-api-token-saved = Je l’ai enregistré
+console-revoke-api-token = Révoquer le jeton
+    .short = Révoquer
+    .question = Révoquer le jeton « { $name } » ?
+    .text = Les programmes qui utilisent ce jeton perdent immédiatement ces autorisations. Cette action est irréversible.
+    .done = Le jeton « { $name } » a été révoqué.

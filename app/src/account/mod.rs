@@ -17,11 +17,13 @@ use crate::ui::Routes;
 pub(crate) use deletion::{AccountDeletion, DeletionReason};
 pub use export::Export;
 pub use from_session::ClaimableFactor;
+pub(crate) use pages::activity::{describe_activity, is_suspicious};
 pub use pages::invitation::routes as invitation_routes;
 #[cfg(test)]
 pub(crate) use pages::invitation::samples as invitation_samples;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
+pub(crate) use pages::security::devices::{device_heading, device_icon};
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;

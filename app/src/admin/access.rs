@@ -208,7 +208,7 @@ impl AdminService {
     }
 
     /// Returns the operator's session and key. Only a session with a fresh key manages tokens, never another token.
-    fn token_owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
+    pub(super) fn token_owner(&self) -> Result<(&SessionContext, FactorId), AdminRefusal> {
         let owner = self.operator.session.as_ref().zip(self.operator.key).ok_or(AdminRefusal::Forbidden)?;
         if self.operator.is_stale { Err(step_up()) } else { Ok(owner) }
     }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
 
+use super::digest::plan_digest;
 use super::error::{AdminRefusal, MAX_APPLICATIONS, Result};
 use super::impact::Impact;
 use super::service::{AccountRef, AdminService};
@@ -70,13 +71,15 @@ pub struct RefusalView {
     pub error: String,
     /// The reason in English.
     pub description: String,
+    /// The level that was needed, if the reason is `level_too_low`.
+    pub level: Option<u8>,
     /// What was refused, such as a path or a redirect URI. Anybody may have sent it.
     pub value: Option<String>,
 }
 
 impl From<RefusedRequest> for RefusalView {
-    fn from(RefusedRequest { at, account, error, description, value }: RefusedRequest) -> Self {
-        Self { at: at.rfc3339(), account, error, description, value }
+    fn from(RefusedRequest { at, account, error, description, level, value }: RefusedRequest) -> Self {
+        Self { at: at.rfc3339(), account, error, description, level, value }
     }
 }
 
@@ -87,6 +90,9 @@ pub struct ApplicationChange {
     pub impact: Impact,
     /// Whether the change was made.
     pub saved: bool,
+    /// Identifies whom the changed application admits, for [`AdminService::change_application_as_previewed`].
+    #[serde(skip)]
+    pub digest: String,
 }
 
 /// What a new application is configured with. The secret is not stored.
@@ -189,14 +195,58 @@ impl AdminService {
     /// # Errors
     /// Fails as [`Self::register_application`] does, or if the application is not in the store.
     pub async fn change_application(&self, application: &str, fields: &ApplicationFields) -> Result<ApplicationChange> {
+        self.commit_change(application, None, None, fields).await
+    }
+
+    /// Like [`Self::change_application`], for a form that has shown this [version](ApplicationFields::version) of the
+    /// settings, and would undo a later one.
+    ///
+    /// # Errors
+    /// Also `ApplicationChangedMeanwhile`, if the settings have another version.
+    pub async fn change_application_version(
+        &self,
+        application: &str,
+        version: &str,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.commit_change(application, Some(version), None, fields).await
+    }
+
+    /// Like [`Self::change_application_version`], after a preview that had this [digest](ApplicationChange::digest).
+    ///
+    /// # Errors
+    /// Also `ChangedSincePreview`, if the change would admit other groups or addresses than in the preview.
+    pub async fn change_application_as_previewed(
+        &self,
+        application: &str,
+        version: &str,
+        digest: &str,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
+        self.commit_change(application, Some(version), Some(digest), fields).await
+    }
+
+    async fn commit_change(
+        &self,
+        application: &str,
+        version: Option<&str>,
+        digest: Option<&str>,
+        fields: &ApplicationFields,
+    ) -> Result<ApplicationChange> {
         self.require(ManageAccounts)?;
         let mut tx = self.backend.begin();
         loop {
             let catalog = self.registry.read(&mut tx).await?;
             let current = find_stored(&catalog, application)?;
+            if version.is_some_and(|shown| shown != ApplicationFields::from(current).version()) {
+                return Err(AdminRefusal::ApplicationChangedMeanwhile.into());
+            }
             let changed = fields.change(current, tx.now).map_err(AdminRefusal::InvalidApplication)?;
             let stored = self.check_application(&catalog, &changed, Some(current))?;
             let change = ApplicationChange { saved: true, ..self.describe_change(&catalog, current, &changed).await? };
+            if digest.is_some_and(|shown| shown != change.digest) {
+                return Err(AdminRefusal::ChangedSincePreview.into());
+            }
             if changed == *current {
                 return Ok(change);
             }
@@ -332,7 +382,10 @@ impl AdminService {
         changed: &Application,
     ) -> Result<ApplicationChange> {
         let impact = self.impact(current, changed, catalog.groups()).await?;
-        Ok(ApplicationChange { application: self.load_view(catalog, changed).await?, impact, saved: false })
+        let application = self.load_view(catalog, changed).await?;
+        let admitted = json!([application.settings.who, application.settings.paths]);
+        let digest = plan_digest(&admitted, changed.groups(), catalog.groups());
+        Ok(ApplicationChange { application, impact, saved: false, digest })
     }
 
     async fn load_view(&self, catalog: &Catalog, application: &Application) -> Result<ApplicationView> {
@@ -358,7 +411,7 @@ impl AdminService {
     }
 
     fn application_event(&self, action: Action, application: &Application) -> AuditEvent {
-        AuditEvent { application: Some(application.audit_name()), ..self.event(action) }.detail(&application.id)
+        self.event(action).application(application.audited()).detail(&application.id)
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.

@@ -1,27 +1,40 @@
 //! Reads, exports and verifies the audit log.
 
+use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
+use std::time::Duration;
+
 use futures::stream::{self, BoxStream, StreamExt as _};
 use postern_core::engine::InternalError;
 use postern_core::metrics;
-use postern_core::model::Permission::{ReadAccounts, ReadAuditLog};
+use postern_core::model::Permission::ReadAuditLog;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::Order;
 use serde::{Deserialize, Serialize};
+use url::Url;
 use utoipa::IntoParams;
 
 use super::error::{AdminRefusal, Result};
 use super::service::AdminService;
-use crate::applications::{Application, Source};
-use crate::audit::{Action, AuditFilter, AuditRecord, DailyCounts, Verification};
+use crate::applications::{Application, ApplicationFields, Catalog, Source};
+use crate::audit::{
+    Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Verification,
+};
 use crate::import::non_blank;
-use crate::users::Coverage;
+use crate::users::records::PersonRow;
 use postern_core::engine::Paged;
 
 /// The number of events on a page.
-const PAGE_SIZE: usize = 50;
+pub(super) const PAGE_SIZE: usize = 50;
 
 /// The number of events that an export holds in memory.
 const EXPORT_BATCH: usize = 1_000;
+
+/// Up to this number of people, a filter offers all of them.
+const MAX_OFFERED_PEOPLE: usize = 200;
+
+/// The maximum length of a search, in characters.
+const MAX_SEARCH_LENGTH: usize = 254;
 
 /// Selects audit events. Blank members are ignored.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
@@ -30,14 +43,65 @@ pub struct AuditQuery {
     /// The actor or subject: an id, a user name, or a current or former address. Ids and user names also find the
     /// events of deleted accounts.
     pub account: Option<String>,
-    /// The host or the name of an application.
+    /// The id, the name or a host of an application. Also finds its events from before it was renamed.
     pub application: Option<String>,
-    /// An action such as `session.signed_in`, or the part before its dot.
+    /// An action such as `session.signed_in`, or the part before its dot. Commas separate alternatives.
     pub action: Option<String>,
+    /// A part of the name or address of a person, of the name or a host of an application, or of an event's details.
+    pub search: Option<String>,
     /// The first day (`2027-01-31`, UTC), or a time (RFC 3339).
     pub since: Option<String>,
     /// The last day, or the first time that is excluded.
     pub until: Option<String>,
+}
+
+/// An event, with the current names of what it is about. Each is `None` if that does not exist any more.
+#[derive(Clone, Debug)]
+pub struct AuditEntry {
+    pub event: AuditEvent,
+    pub actor: Option<NamedPerson>,
+    pub subject: Option<NamedPerson>,
+    pub application: Option<NamedApplication>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedPerson {
+    pub id: UserId,
+    pub display_name: Option<String>,
+    pub user_name: String,
+}
+
+impl NamedPerson {
+    /// Returns the person's name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_ref().unwrap_or(&self.user_name)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedApplication {
+    pub id: String,
+    pub name: String,
+}
+
+impl NamedApplication {
+    fn of(event: &AuditEvent, catalog: &Catalog) -> Option<Self> {
+        let recorded = event.application.as_ref()?;
+        let application = match &event.application_id {
+            Some(id) => catalog.find(id).filter(|application| application.id == *id),
+            None => catalog.find(recorded),
+        }?;
+        // Under a wildcard of the rules file, the host says more than the name.
+        let name = if application.source == Source::RulesFile { recorded } else { &application.name };
+        Some(Self { id: application.id.clone(), name: name.clone() })
+    }
+}
+
+/// What the filters of the audit log offer, ordered by name.
+#[derive(Clone, Debug, Default)]
+pub(super) struct AuditChoices {
+    pub people: Vec<NamedPerson>,
+    pub applications: Vec<NamedApplication>,
 }
 
 /// The format of an export.
@@ -60,32 +124,41 @@ impl ExportFormat {
         }
     }
 
-    fn encode(self, records: Vec<AuditRecord>, is_first: bool) -> String {
-        if self == Self::Jsonl {
-            return records
-                .iter()
-                .filter_map(|record| serde_json::to_string(record).ok())
-                .map(|line| line + "\n")
-                .collect();
+    /// Returns what a file begins with, even if it has no events.
+    fn header(self) -> String {
+        match self {
+            Self::Jsonl => String::new(),
+            Self::Csv => to_csv(vec![AuditRecord::default()], true).split_inclusive('\n').take(1).collect(),
         }
-        let mut writer = csv::WriterBuilder::new().has_headers(is_first).from_writer(Vec::new());
-        for mut record in records {
-            // People choose these texts.
-            let AuditRecord { actor, actor_token, application, address, detail, .. } = &mut record;
-            for text in [actor, actor_token, application, address, detail].into_iter().flatten() {
-                *text = escape_formulas(text);
-            }
-            // Writing a flat struct to memory cannot fail.
-            let _ = writer.serialize(record);
-        }
-        writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
     }
+
+    fn encode(self, records: Vec<AuditRecord>) -> String {
+        let line = |record| serde_json::to_string(record).ok().map(|line| line + "\n");
+        match self {
+            Self::Jsonl => records.iter().filter_map(line).collect(),
+            Self::Csv => to_csv(records, false),
+        }
+    }
+}
+
+fn to_csv(records: Vec<AuditRecord>, has_header: bool) -> String {
+    let mut writer = csv::WriterBuilder::new().has_headers(has_header).from_writer(Vec::new());
+    for mut record in records {
+        // People choose these texts.
+        let AuditRecord { actor, actor_token, subject, application, application_id, address, detail, .. } = &mut record;
+        for text in [actor, actor_token, subject, application, application_id, address, detail].into_iter().flatten() {
+            *text = escape_formulas(text);
+        }
+        // Writing a flat struct to memory cannot fail.
+        let _ = writer.serialize(record);
+    }
+    writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
 }
 
 /// Puts an apostrophe before everything that a spreadsheet would run as a formula (CWE-1236). Depending on its locale,
 /// a spreadsheet splits lines at semicolons or tabs and ignores the quotes around a text, so a cell can begin within
 /// it.
-fn escape_formulas(text: &str) -> String {
+pub(super) fn escape_formulas(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     let mut is_cell_start = true;
     for c in text.chars() {
@@ -100,13 +173,6 @@ fn escape_formulas(text: &str) -> String {
     escaped
 }
 
-/// The statistics of the console's start page.
-pub(super) struct Statistics {
-    /// The last 30 days, oldest first.
-    pub days: Vec<(Timestamp, DailyCounts)>,
-    pub coverage: Coverage,
-}
-
 impl AdminService {
     /// Returns a page of audit events, newest first. A page may be short or empty and still have a successor.
     ///
@@ -118,13 +184,52 @@ impl AdminService {
         Ok(self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?.map(AuditRecord::from))
     }
 
-    /// Returns the latest events of one account, which the help desk may see too. Only the end of a large log is
-    /// searched, so a short page with a cursor does not mean that there are no more.
-    pub(super) async fn recent_events(&self, id: UserId, limit: usize) -> Result<Paged<AuditRecord>> {
-        self.require(ReadAccounts)?;
-        self.catch_up().await;
-        let filter = AuditFilter { account: Some(id), ..AuditFilter::default() };
-        Ok(self.audit.page(&filter, Order::Descending, None, limit).await?.map(AuditRecord::from))
+    /// Returns the same page as [`Self::audit_events`], with the names that people and applications have now.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::audit_events`].
+    pub async fn audit_entries(&self, query: &AuditQuery, cursor: Option<String>) -> Result<Paged<AuditEntry>> {
+        let filter = self.prepare_query(query).await?;
+        let page = self.audit.page(&filter, Order::Descending, cursor, PAGE_SIZE).await?;
+        let ids = page.items.iter().flat_map(|event| [event.actor.id, event.subject_id()]).flatten();
+        let people = self.name_people(ids.collect()).await?;
+        let people: HashMap<UserId, NamedPerson> = people.into_iter().map(|person| (person.id, person)).collect();
+        let catalog = self.registry.current().await?;
+        Ok(page.map(|event| AuditEntry {
+            actor: event.actor.id.and_then(|id| people.get(&id).cloned()),
+            subject: event.subject_id().and_then(|id| people.get(&id).cloned()),
+            application: NamedApplication::of(&event, &catalog),
+            event,
+        }))
+    }
+
+    /// Returns all applications and all people. If there are too many people, returns only those in `relevant`.
+    pub(super) async fn audit_choices(&self, mut relevant: BTreeSet<UserId>) -> Result<AuditChoices> {
+        self.require(ReadAuditLog)?;
+        if self.people.total().await? <= MAX_OFFERED_PEOPLE {
+            self.people.for_each(|id, _| relevant.extend([id])).await?;
+        }
+        let mut people = self.name_people(relevant).await?;
+        people.sort_by_cached_key(|person| (person.name().to_lowercase(), person.user_name.clone()));
+        let catalog = self.registry.current().await?;
+        let applications =
+            catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });
+        Ok(AuditChoices { people, applications: applications.collect() })
+    }
+
+    /// Leaves deleted accounts out.
+    async fn name_people(&self, ids: BTreeSet<UserId>) -> Result<Vec<NamedPerson>, InternalError> {
+        let accounts = self.repository.load_accounts(&Vec::from_iter(ids)).await?;
+        let people = accounts.into_iter().filter_map(|found| {
+            let account = found.user.account?;
+            Some(NamedPerson {
+                id: found.id,
+                user_name: account.user_name.to_string(),
+                display_name: account.display_name,
+            })
+        });
+        Ok(people.collect())
     }
 
     /// Streams the matching events, oldest first and in constant memory. The export is audited itself.
@@ -137,21 +242,20 @@ impl AdminService {
         query: &AuditQuery,
         format: ExportFormat,
     ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
-        let filter = self.prepare_query(query).await?;
+        let filter = Arc::new(self.prepare_query(query).await?);
         let audit = self.audit.clone();
         metrics::best_effort("audit event", audit.record(self.event(Action::AuditExported)).await);
-        // The state is the cursor, and whether nothing was written yet. `None` ends the stream.
-        let batches = stream::try_unfold(Some((None, true)), move |state| {
-            let filter = filter.clone();
+        // The state is the cursor. `None` ends the stream.
+        let batches = stream::try_unfold(Some(None), move |state| {
+            let filter = Arc::clone(&filter);
             let audit = audit.clone();
             async move {
-                let Some((cursor, is_first)) = state else { return Ok(None) };
+                let Some(cursor) = state else { return Ok(None) };
                 let page = audit.page(&filter, Order::Ascending, cursor, EXPORT_BATCH).await?.map(AuditRecord::from);
-                let state = page.next.map(|next| (Some(next), is_first && page.items.is_empty()));
-                Ok(Some((format.encode(page.items, is_first), state)))
+                Ok(Some((format.encode(page.items), page.next.map(Some))))
             }
         });
-        Ok(batches.boxed())
+        Ok(stream::iter([Ok(format.header())]).chain(batches).boxed())
     }
 
     /// Checks the hash chains of the whole audit log.
@@ -165,41 +269,76 @@ impl AdminService {
         Ok(self.audit.verify().await?)
     }
 
-    pub(super) async fn statistics(&self) -> Result<Statistics> {
-        self.require(ReadAccounts)?;
-        self.catch_up().await;
-        Ok(Statistics { days: self.audit.daily_counts().await?, coverage: self.people.coverage().await? })
-    }
-
     async fn prepare_query(&self, query: &AuditQuery) -> Result<AuditFilter> {
         self.require(ReadAuditLog)?;
         self.catch_up().await;
-        let given = |text: &Option<String>| non_blank(text.as_ref()).map(str::to_owned);
-        let time = |text: &Option<String>, field, time_of_day| {
-            let parse = |text: String| text.parse().or_else(|_| format!("{text}T{time_of_day}Z").parse::<Timestamp>());
-            given(text).map(parse).transpose().map_err(|_| AdminRefusal::invalid(field))
-        };
-        let account = match given(&query.account) {
+        let catalog = self.registry.current().await?;
+        let account = match non_blank(query.account.as_ref()) {
             Some(account) => Some(self.find_id(&account).await?),
             None => None,
         };
-        let action = given(&query.action);
-        if action.as_deref().is_some_and(|name| !Action::ALL.iter().any(|action| action.is_selected_by(name))) {
-            return Err(AdminRefusal::invalid("action").into());
-        }
-        let catalog = self.registry.current().await?;
-        let application = given(&query.application).map(|text| text.to_lowercase()).map(|text| {
-            let stored = catalog.application_at(&text).filter(|application| application.source == Source::Store);
-            stored.map_or(text, Application::audit_name)
-        });
+        let search = match non_blank(query.search.as_ref()) {
+            Some(text) => Some(self.prepare_search(text, &catalog).await?),
+            None => None,
+        };
+        let since = non_blank(query.since.as_ref()).map(Timestamp::parse_day_or_time);
         Ok(AuditFilter {
             account,
-            application,
-            action,
-            since: time(&query.since, "since", "00:00:00")?,
-            until: time(&query.until, "until", "23:59:59.999")?,
+            application: non_blank(query.application.as_ref()).map(|text| application_filter(text, &catalog)),
+            actions: non_blank(query.action.as_ref()).map(parse_actions).transpose()?,
+            search,
+            since: since.transpose().map_err(|_| AdminRefusal::invalid("since"))?,
+            until: non_blank(query.until.as_ref()).map(parse_until).transpose()?,
         })
     }
+
+    async fn prepare_search(&self, text: &str, catalog: &Catalog) -> Result<TextSearch> {
+        if text.chars().count() > MAX_SEARCH_LENGTH {
+            return Err(AdminRefusal::invalid("search").into());
+        }
+        let text = text.trim().to_lowercase();
+        let mut accounts = HashSet::new();
+        let collect_account = |id, row: &PersonRow| {
+            if row.display_name.iter().chain([&row.address]).any(|name| name.contains(&text)) {
+                accounts.insert(id);
+            }
+        };
+        self.people.for_each(collect_account).await?;
+        let applications = catalog.applications().filter(|it| names_of(it).any(|name| name.contains(&text)));
+        let applications = applications.flat_map(|it| [it.id.clone(), it.audit_name()]).collect();
+        Ok(TextSearch { text, accounts, applications })
+    }
+}
+
+/// Returns the name and the hosts of an application, in lower case. With OpenID Connect, these are the hosts of its
+/// redirect URIs.
+fn names_of(application: &Application) -> impl Iterator<Item = String> {
+    let fields = ApplicationFields::from(application);
+    let urls = fields.redirect_uris.into_iter().flatten().chain(application.url.clone());
+    let of_urls = urls.filter_map(|url| Some(Url::parse(&url).ok()?.host_str()?.to_owned()));
+    fields.hosts.into_iter().flatten().chain(of_urls).chain([application.audit_name()])
+}
+
+fn application_filter(text: &str, catalog: &Catalog) -> ApplicationFilter {
+    let name = text.to_lowercase();
+    // A host under a wildcard of the rules file is recorded as itself, and does not stand for the others.
+    let at_host = || catalog.application_at(&name).filter(|application| application.source == Source::Store);
+    let current = catalog.find(text).or_else(at_host).map(Application::audited);
+    ApplicationFilter { given: AuditedApplication { id: Some(text.to_owned()), name }, current }
+}
+
+fn parse_actions(text: &str) -> Result<Vec<Action>, AdminRefusal> {
+    let names = || text.split(',').map(str::trim);
+    if !names().all(|name| Action::ALL.iter().any(|action| action.is_selected_by(name))) {
+        return Err(AdminRefusal::invalid("action"));
+    }
+    Ok(Action::ALL.iter().copied().filter(|action| names().any(|name| action.is_selected_by(name))).collect())
+}
+
+/// Returns the first time that is excluded. After a day, that is the next midnight.
+fn parse_until(text: &str) -> Result<Timestamp, AdminRefusal> {
+    let after_day = |_| Timestamp::parse_day_or_time(text).map(|day| day + Duration::from_hours(24));
+    text.parse::<Timestamp>().or_else(after_day).map_err(|_| AdminRefusal::invalid("until"))
 }
 
 #[cfg(test)]

@@ -40,6 +40,12 @@ pub enum AdminRefusal {
     /// No account has the address now, and the change is not one for which a former address finds an account.
     FormerAddress,
     NoInvitation,
+    /// The person is only invited.
+    NeverSignedIn,
+    /// The person has the factor that a reminder would ask for.
+    NoReminderNeeded,
+    /// An action on several people needs a group.
+    NoGroupChosen,
     /// The operator may send this invitation again, but not change or revoke it.
     AdministratorsInvitation,
     /// Another account has or had the user name.
@@ -47,6 +53,13 @@ pub enum AdminRefusal {
     /// None of the account's keys has the fingerprint.
     UnknownFingerprint,
     NoHardwareToken,
+    /// Somebody has the hardware token.
+    HardwareTokenAssigned,
+    /// The account that was to give the hardware token back does not have it.
+    NotTokenAssignee,
+    NoAdminToken,
+    /// A form that needs a person was submitted without one.
+    NobodyChosen,
     NoApplication,
     /// The application is defined in a configuration file or by the demo.
     ApplicationReadOnly,
@@ -66,6 +79,7 @@ pub enum AdminRefusal {
     NoPreviousSecret,
     /// The group to change does not exist.
     NoGroup(GroupName),
+    NoGroupWithId,
     /// A setting names a group that does not exist.
     UnknownGroup {
         field: String,
@@ -73,6 +87,8 @@ pub enum AdminRefusal {
     },
     /// The application has changed since the form was shown.
     ApplicationChangedMeanwhile,
+    /// A change would no longer do what its preview has shown.
+    ChangedSincePreview,
     GroupNameTaken(GroupName),
     /// These applications, and perhaps more, admit the group.
     GroupInUse(Vec<String>),
@@ -80,6 +96,17 @@ pub enum AdminRefusal {
     GroupInFile(GroupName),
     TooManyGroups,
     LastAdministrator,
+    /// The mail server did not accept a test email. `reply` is its reply, or why there was none.
+    TestEmailFailed {
+        reply: String,
+    },
+    TooManyTestEmails {
+        until: Timestamp,
+    },
+    /// The recipient's mailbox has reached its limit of invitations and reminders.
+    TooManyEmails {
+        until: Timestamp,
+    },
     /// The field of this name is missing or invalid.
     Invalid(String),
     /// This text in a list of groups is not a group name.
@@ -116,10 +143,18 @@ impl AdminRefusal {
             Self::Ambiguous => t!("admin-refusal-ambiguous"),
             Self::FormerAddress => t!("admin-refusal-former-address"),
             Self::NoInvitation => t!("admin-refusal-no-invitation"),
+            Self::NoGroupChosen => t!("admin-refusal-no-group-chosen"),
+            Self::NeverSignedIn => t!("admin-refusal-never-signed-in"),
+            Self::NoReminderNeeded => t!("admin-refusal-no-reminder-needed"),
             Self::AdministratorsInvitation => t!("admin-refusal-administrators-invitation"),
             Self::UserNameTaken => t!("import-name-taken"),
             Self::UnknownFingerprint => t!("admin-refusal-unknown-fingerprint"),
             Self::NoHardwareToken => t!("admin-refusal-no-hardware-token"),
+            Self::HardwareTokenAssigned => t!("admin-refusal-token-assigned"),
+            Self::NotTokenAssignee => t!("admin-refusal-not-token-assignee"),
+            Self::NoAdminToken => t!("admin-refusal-no-admin-token"),
+            Self::NobodyChosen => t!("admin-refusal-choose-person"),
+            Self::NoGroupWithId => t!("admin-refusal-group-deleted"),
             Self::NoApplication => t!("admin-refusal-no-application"),
             Self::ApplicationReadOnly => t!("admin-application-read-only"),
             Self::ApplicationNameTaken => t!("admin-refusal-application-name"),
@@ -132,6 +167,7 @@ impl AdminRefusal {
             Self::NoPreviousSecret => t!("admin-refusal-no-previous-secret"),
             Self::NoGroup(name) => t!("admin-refusal-no-group", name = name.as_str()),
             Self::ApplicationChangedMeanwhile => t!("admin-refusal-application-changed"),
+            Self::ChangedSincePreview => t!("admin-refusal-changed-since-preview"),
             Self::UnknownGroup { field, name } => {
                 invalid_because(field, &t!("admin-refusal-no-group", name = name.as_str()))
             }
@@ -139,6 +175,13 @@ impl AdminRefusal {
             Self::GroupInUse(applications) => t!("admin-refusal-group-in-use", applications = applications.join(", ")),
             Self::GroupInFile(name) => t!("admin-refusal-group-in-file", name = name.as_str()),
             Self::TooManyGroups => t!("admin-refusal-too-many-groups", count = MAX_GROUPS),
+            Self::TestEmailFailed { reply } => t!("admin-refusal-test-email-failed", reply = reply),
+            Self::TooManyTestEmails { until } => {
+                t!("admin-refusal-too-many-test-emails", time = crate::i18n::time::day_and_time(*until))
+            }
+            Self::TooManyEmails { until } => {
+                t!("admin-refusal-too-many-emails", time = crate::i18n::time::day_and_time(*until))
+            }
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
             Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
@@ -200,7 +243,7 @@ impl FlashRefusal for AdminRefusal {
 impl ToProblem for AdminRefusal {
     fn to_problem(&self) -> Problem {
         let kind = match self {
-            Self::TooManyInvalidTokens { until } => {
+            Self::TooManyInvalidTokens { until } | Self::TooManyTestEmails { until } => {
                 return Problem::from(problem_kind::TOO_MANY_REFUSALS).retry_at(*until);
             }
             Self::InvalidToken => problem_kind::INVALID_TOKEN,
@@ -213,13 +256,17 @@ impl ToProblem for AdminRefusal {
             | Self::FormerAddress
             | Self::NoInvitation
             | Self::NoHardwareToken
+            | Self::NoAdminToken
+            | Self::NoGroupWithId
             | Self::NoApplication
             | Self::NoGroup(_)
             | Self::NoPreviousSecret
             | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
+            | Self::NoGroupChosen
             | Self::UnknownFingerprint
+            | Self::NobodyChosen
             | Self::InvalidApplication(_)
             | Self::InvalidHost { .. }
             | Self::UnknownGroup { .. }
@@ -228,6 +275,9 @@ impl ToProblem for AdminRefusal {
             Self::Ambiguous
             | Self::ApplicationReadOnly
             | Self::ApplicationChangedMeanwhile
+            | Self::ChangedSincePreview
+            | Self::NeverSignedIn
+            | Self::NoReminderNeeded
             | Self::UserNameTaken
             | Self::ApplicationNameTaken
             | Self::TooManyApplications
@@ -238,7 +288,11 @@ impl ToProblem for AdminRefusal {
             | Self::GroupInUse(_)
             | Self::GroupInFile(_)
             | Self::TooManyGroups
+            | Self::HardwareTokenAssigned
+            | Self::NotTokenAssignee
             | Self::LastAdministrator
+            | Self::TestEmailFailed { .. }
+            | Self::TooManyEmails { .. }
             | Self::TooMany
             | Self::AuditLogModified(_)
             | Self::Shared(_) => problem_kind::ADMIN_CONFLICT,

@@ -35,6 +35,35 @@ pub struct GroupView {
     pub applications: Vec<String>,
 }
 
+/// A group, with what depends on it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupDetails {
+    /// The name by which the other use cases find the group.
+    pub name: GroupName,
+    pub group: GroupView,
+    /// The applications that admit the group, by name.
+    pub applications: Vec<GroupApplication>,
+    /// Whether a configuration file names the group, so that it can be neither renamed nor deleted.
+    pub is_in_file: bool,
+}
+
+/// An application that admits a group.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GroupApplication {
+    pub id: String,
+    pub name: String,
+    /// The level that the application requires of the group. `None` if only path rules name the group.
+    pub level: Option<u8>,
+}
+
+impl GroupApplication {
+    fn new(application: &Application, group: &GroupName) -> Self {
+        let names_group = |it: &&Requirement| it.members.iter().any(|member| member.group() == Some(group));
+        let level = application.requirement.alternatives().find(names_group).map(|requirement| requirement.level);
+        Self { id: application.id.clone(), name: application.name.clone(), level }
+    }
+}
+
 /// The settings of a group. In a change, a member that is missing or null stays as it is.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
@@ -83,6 +112,25 @@ impl AdminService {
         self.require(ReadAccounts)?;
         let catalog = self.registry.refresh().await?;
         self.group_views(&catalog, catalog.groups().iter().collect()).await
+    }
+
+    /// Returns the group with this id.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such group.
+    pub async fn group(&self, id: &str) -> Result<GroupDetails> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.refresh().await?;
+        let id = id.parse::<GroupId>().ok();
+        let group = catalog.groups().iter().find(|group| Some(group.id) == id).ok_or(AdminRefusal::NoGroupWithId)?;
+        let applications = applications_by_group(&catalog).remove(&group.name).unwrap_or_default();
+        let applications = applications.into_iter().map(|it| GroupApplication::new(it, &group.name)).collect();
+        Ok(GroupDetails {
+            name: group.name.clone(),
+            group: self.group_view(&catalog, group).await?,
+            applications,
+            is_in_file: check_not_in_file(&catalog, &group.name).is_err(),
+        })
     }
 
     /// Creates a group without members.

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use postern_core::engine::{InternalError, Paged, Transaction};
+use postern_core::factor::email_code;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
-use postern_core::model::{AssignedToken, Network, Secret, UserId};
+use postern_core::model::{AssignedToken, Network, Secret, User, UserId};
 use postern_core::port::{WorkOrder, WorkPriority};
 
 use super::error::{AdminRefusal, Result};
@@ -12,15 +13,98 @@ use super::service::{AccountRef, AdminService, Change, account_mut};
 use super::views::{HardwareTokenView, TokenImportReport};
 use crate::audit::Action;
 use crate::email::AccountChange;
-use crate::hardware_tokens::{HardwareTokens, InventoryRecord, SeedFile, TokenSeed, read_seed_file, tables};
+use crate::hardware_tokens::{
+    HardwareTokens, InventoryRecord, SeedFile, TokenSeed, assigned_serials, read_seed_file, tables,
+};
 use crate::i18n;
 use crate::import::FileProblem;
+use crate::users::{self, FoundAccount};
 
 /// The number of tokens on a page.
 const PAGE_SIZE: usize = 100;
 
+/// How many pages of the inventory one search reads.
+const MAX_SEARCHED_PAGES: usize = 100;
+
 /// The maximum number of tokens that are assigned to one account.
 const MAX_ASSIGNED: usize = 5;
+
+/// A token in the inventory.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InventoryToken {
+    pub serial: String,
+    /// `totp` or `hotp`.
+    pub kind: String,
+    /// Whether an earlier assignee may have used it. If so, its seed cannot be imported again after it is deleted.
+    pub was_used: bool,
+    pub assignee: Option<TokenAssignee>,
+}
+
+/// The person to whom a token is assigned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a person")]
+pub struct TokenAssignee {
+    /// The id of the account.
+    pub id: String,
+    pub user_name: String,
+    /// The display name, or else the user name.
+    pub name: String,
+    pub is_invited: bool,
+    pub has_role: bool,
+    /// Whether they have confirmed the token, so that it is a factor of their account.
+    pub has_confirmed: bool,
+    /// Whether they have another second factor, or recovery codes.
+    pub has_other_factor: bool,
+}
+
+impl InventoryToken {
+    /// `accounts` include the one that the record names, unless that is gone.
+    fn new(record: InventoryRecord, accounts: &[FoundAccount]) -> Self {
+        let account = accounts.iter().find(|found| Some(found.id) == record.user);
+        let assignee = account.and_then(|found| TokenAssignee::new(found.id, &found.user, &record.serial));
+        let was_used = record.was_used || (assignee.is_none() && record.user.is_some());
+        Self { kind: record.state.kind().to_string(), serial: record.serial, was_used, assignee }
+    }
+}
+
+impl TokenAssignee {
+    fn new(id: UserId, user: &User, serial: &str) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        let token = account.hardware_tokens.iter().find(|token| token.serial == serial)?;
+        let mut others = user.factors.iter().filter(|factor| factor.id != token.factor);
+        Some(Self {
+            id: id.to_string(),
+            user_name: account.user_name.to_string(),
+            name: account.display_name.clone().unwrap_or_else(|| account.user_name.to_string()),
+            is_invited: user.is_invited(),
+            has_role: user.role().is_some(),
+            has_confirmed: user.any_factor(token.factor).is_some(),
+            has_other_factor: others.any(|factor| factor.confirmed_at.is_some() && factor.kind != email_code::KIND),
+        })
+    }
+}
+
+impl From<InventoryToken> for HardwareTokenView {
+    fn from(InventoryToken { serial, kind, assignee, .. }: InventoryToken) -> Self {
+        let confirmed = assignee.as_ref().is_some_and(|assignee| assignee.has_confirmed);
+        Self { serial, kind, user: assignee.map(|assignee| assignee.user_name), confirmed }
+    }
+}
+
+/// Selects tokens. The default selects all.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct TokenFilter {
+    /// A part of the serial number, in any case.
+    pub search: String,
+    pub is_assigned: Option<bool>,
+}
+
+impl TokenFilter {
+    fn matches(&self, record: &InventoryRecord) -> bool {
+        self.is_assigned.is_none_or(|is_assigned| is_assigned == record.user.is_some())
+            && record.serial.to_ascii_lowercase().contains(&self.search.trim().to_ascii_lowercase())
+    }
+}
 
 impl AdminService {
     /// Imports the tokens of a PSKC or CSV file; see [`read_seed_file`] and [`Self::add_tokens`].
@@ -39,7 +123,7 @@ impl AdminService {
 
     /// Adds tokens to the inventory. Nothing is written unless all of them are valid. Known tokens are left as they
     /// are, so that an import can be repeated and never resets a counter. Another seed or other settings correct a
-    /// token that is not assigned and was never used.
+    /// token that is not assigned and was never used. Tokens that were used and then deleted are skipped.
     ///
     /// # Errors
     ///
@@ -62,6 +146,8 @@ impl AdminService {
                 known.as_ref().is_some_and(|known| tables::seed(&self.backend.lookup, &known.state) == seed_key);
             if !serials.insert(token.serial.clone()) || !seeds.insert(seed_key.untyped()) {
                 problems.push(FileProblem::new(&token.serial, t!("import-duplicate")));
+            } else if seed_owner.as_ref().is_some_and(|(owner, _)| owner == tables::RETIRED_SEED) {
+                report.skipped.push(FileProblem::new(&token.serial, t!("import-seed-retired")));
             } else if let Some((other, _)) = seed_owner.filter(|(serial, _)| *serial != token.serial) {
                 problems.push(FileProblem::new(&token.serial, t!("import-seed-in-use", serial = other)));
             } else if has_same_seed && known.as_ref().is_some_and(|known| known.state.has_same_settings(&token.state)) {
@@ -108,12 +194,45 @@ impl AdminService {
             Some(account) => Some(self.find_target(SupportAccounts, account).await?.id),
             None => None,
         };
+        self.move_token(serial, target, |_| Ok(())).await
+    }
+
+    /// Like [`Self::assign_token`], but takes the token from nobody.
+    ///
+    /// # Errors
+    ///
+    /// Also `HardwareTokenAssigned`.
+    pub async fn assign_free_token(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let target = self.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee: Option<UserId>| assignee.map_or(Ok(()), |_| Err(AdminRefusal::HardwareTokenAssigned));
+        self.move_token(serial, Some(target), check).await
+    }
+
+    /// Takes a token from this account, which loses the factor.
+    ///
+    /// # Errors
+    ///
+    /// `NotTokenAssignee`, or as [`Self::assign_token`].
+    pub async fn take_back_token(&self, serial: &str, account: AccountRef<'_>) -> Result<()> {
+        let expected = self.find_target(SupportAccounts, account).await?.id;
+        let check = |assignee| if assignee == Some(expected) { Ok(()) } else { Err(AdminRefusal::NotTokenAssignee) };
+        self.move_token(serial, None, check).await
+    }
+
+    /// Gives a token to `target`, if `check` accepts its present assignee.
+    async fn move_token(
+        &self,
+        serial: &str,
+        target: Option<UserId>,
+        check: impl Fn(Option<UserId>) -> Result<(), AdminRefusal> + Sync,
+    ) -> Result<()> {
         let key = tables::token(serial);
         let mut tx = self.backend.begin();
         loop {
             self.authorise_again(&mut tx).await?;
-            let previous = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?.user;
-            if let Some(previous) = previous.filter(|previous| Some(*previous) != target) {
+            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+            check(assignee(&mut tx, &record).await?)?;
+            if let Some(previous) = record.user.filter(|previous| Some(*previous) != target) {
                 self.take_token_from(&mut tx, previous, serial).await?;
             }
             if let Some(target) = target {
@@ -151,22 +270,90 @@ impl AdminService {
         self.save(tx, edit, self.notified_change(AccountChange::TokenAssigned(serial.to_owned()))).await
     }
 
+    /// Deletes a token that nobody has, with its seed. If it was used, a hash of the seed is kept, because importing it
+    /// again would reset its counter.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not manage accounts, there is no such token, or somebody has it.
+    pub async fn delete_hardware_token(&self, serial: &str) -> Result<()> {
+        self.require(ManageAccounts)?;
+        let key = tables::token(serial);
+        let mut tx = self.backend.begin();
+        loop {
+            self.authorise_again(&mut tx).await?;
+            let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+            if assignee(&mut tx, &record).await?.is_some() {
+                return Err(AdminRefusal::HardwareTokenAssigned.into());
+            }
+            let seed_key = tables::seed(&self.backend.lookup, &record.state);
+            if is_replaceable(&record) {
+                tx.delete(&seed_key);
+            } else {
+                tx.put(&seed_key, &tables::RETIRED_SEED.to_owned(), None)?;
+            }
+            tx.delete(&key);
+            self.audit.stage(&mut tx, self.event(Action::HardwareTokenDeleted).detail(serial))?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Returns the token with this serial number.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts, or there is no such token.
+    pub async fn hardware_token(&self, serial: &str) -> Result<InventoryToken> {
+        self.require(ReadAccounts)?;
+        let record = self.hardware_tokens.load(serial).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+        let accounts = self.repository.load_accounts(record.user.as_slice()).await?;
+        Ok(InventoryToken::new(record, &accounts))
+    }
+
     /// Returns a page of the inventory, ordered by serial number.
     ///
     /// # Errors
     ///
     /// Fails if the operator may not read accounts.
     pub async fn hardware_tokens(&self, cursor: Option<String>) -> Result<Paged<HardwareTokenView>> {
-        self.require(ReadAccounts)?;
-        let Paged { items, next } = self.hardware_tokens.page(cursor, PAGE_SIZE).await?;
-        let ids: Vec<UserId> = items.iter().filter_map(|record| record.user).collect();
-        let accounts = self.repository.load_accounts(&ids).await?;
-        let view = |record: InventoryRecord| {
-            let account = accounts.iter().find(|found| Some(found.id) == record.user);
-            HardwareTokenView::new(record, account.map(|found| &found.user))
-        };
-        Ok(Paged { items: items.into_iter().map(view).collect(), next })
+        let Paged { items, next } = self.find_tokens(&TokenFilter::default(), cursor).await?;
+        Ok(Paged { items: items.into_iter().map(Into::into).collect(), next })
     }
+
+    /// Returns a page of the tokens that match. It searches at most 10,000, so a short page can have a next one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn find_tokens(&self, filter: &TokenFilter, cursor: Option<String>) -> Result<Paged<InventoryToken>> {
+        self.require(ReadAccounts)?;
+        let mut records = Vec::new();
+        let mut next = cursor;
+        for _ in 0..MAX_SEARCHED_PAGES {
+            let page = self.hardware_tokens.page(next, PAGE_SIZE).await?;
+            records.extend(page.items.into_iter().filter(|record| filter.matches(record)));
+            next = page.next;
+            if next.is_none() || records.len() > PAGE_SIZE {
+                break;
+            }
+        }
+        if records.len() > PAGE_SIZE {
+            records.truncate(PAGE_SIZE);
+            next = records.last().map(|record| record.serial.clone());
+        }
+        let ids: Vec<UserId> = records.iter().filter_map(|record| record.user).collect();
+        let accounts = self.repository.load_accounts(&ids).await?;
+        Ok(Paged { items: records.into_iter().map(|record| InventoryToken::new(record, &accounts)).collect(), next })
+    }
+}
+
+/// Returns the account that has a token. After a restore, the inventory can name one that does not.
+async fn assignee(tx: &mut Transaction<'_>, token: &InventoryRecord) -> Result<Option<UserId>, InternalError> {
+    let Some(id) = token.user else { return Ok(None) };
+    let user = tx.get(&users::tables::user(id)).await?.unwrap_or_default();
+    Ok(assigned_serials(&user).contains(&token.serial).then_some(id))
 }
 
 /// Returns whether an import may correct the seed or the settings of a token.

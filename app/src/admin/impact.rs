@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use postern_core::engine::InternalError;
+use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::rules::gate::{Method, Requirement, Rules, Target};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::error::{self, AdminRefusal};
 use super::service::AdminService;
 use crate::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
 use crate::users::records::{PersonRow, Standing};
@@ -23,13 +25,20 @@ pub struct Impact {
     pub lose_access: AffectedPeople,
     /// The people who are admitted, but have to add a factor. Those who have never signed in are left out.
     pub need_factor: AffectedPeople,
-    /// The people who are admitted, and were not.
+    /// The level at which all of those people would be admitted, or 0 if there are none.
+    pub needed_level: u8,
+    /// How many people the changed rules admit with the factors that they have. Those who have never signed in are left
+    /// out.
+    pub ready: usize,
+    /// The people who were not admitted and are now, or whose factors reach the level only now.
     pub gain_access: AffectedPeople,
     /// The people whom only their domain admits from now on. They need an email code, unless they have entered one within
     /// 90 days, and their app passwords and tokens stop working until then.
     pub may_need_email_code: AffectedPeople,
     /// Whether a level or a freshness gets stricter for somebody. App passwords and tokens that do not meet it stop working.
     pub needs_stronger_proof: bool,
+    /// Whether a level gets lower, or a freshness longer, for somebody who stays admitted.
+    pub accepts_weaker_proof: bool,
     /// The URLs that no longer need a sign-in.
     pub public_urls: Vec<String>,
 }
@@ -58,6 +67,21 @@ pub struct AffectedPerson {
     pub urls: Vec<String>,
 }
 
+/// How many active people an application admits, apart from its path rules, and which levels they can meet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LevelCoverage {
+    pub admitted: usize,
+    /// How many of them could open it at level 1, 2 and 3.
+    pub by_level: [usize; 3],
+}
+
+impl LevelCoverage {
+    /// Returns how many could open the application at a level from 1 to 3.
+    pub fn meeting(self, level: u8) -> usize {
+        self.by_level[usize::from(level.clamp(1, 3)) - 1]
+    }
+}
+
 /// What the requests to some places must meet before and after a change. An empty list is public.
 struct Difference {
     /// Empty unless the application is behind a proxy.
@@ -67,12 +91,39 @@ struct Difference {
 }
 
 impl AdminService {
+    /// Counts the people whom an application admits. `application` is an id or a name.
+    ///
+    /// # Errors
+    /// Fails if the operator may not read accounts, or there is no such application.
+    pub async fn level_coverage(&self, application: &str) -> error::Result<LevelCoverage> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.current().await?;
+        let requirement = &catalog.find(application).ok_or(AdminRefusal::NoApplication)?.requirement;
+        let now = self.backend.now();
+        let mut coverage = LevelCoverage::default();
+        let count = |_, row: &PersonRow| {
+            if !matches!(row.standing, Standing::Disabled | Standing::Invited)
+                && let Some(principal) = Principal::of_row(row, catalog.groups(), &self.backend.settings, now)
+                && requirement.for_account(&principal.address, &principal.groups).is_some()
+            {
+                coverage.admitted += 1;
+                for (count, level) in coverage.by_level.iter_mut().zip(1..) {
+                    *count += usize::from(principal.reachable_level >= principal.minimum_level.max(level));
+                }
+            }
+        };
+        self.people.for_each(count).await?;
+        Ok(coverage)
+    }
+
     pub(super) async fn impact(
         &self,
         before: &Application,
         after: &Application,
         groups: &Groups,
     ) -> Result<Impact, InternalError> {
+        // A level that starts later must not hide what is open until then.
+        let immediate = differences(before, after);
         // A start date that stays as it is has been announced before.
         let keeps_start = before.upcoming_level == after.upcoming_level;
         let before = if keeps_start { with_upcoming_level(before) } else { before.clone() };
@@ -81,7 +132,7 @@ impl AdminService {
             public_urls: urls(differences.iter().filter(|difference| difference.after.is_empty())),
             ..Impact::default()
         };
-        if differences.is_empty() {
+        if differences.is_empty() && immediate.is_empty() {
             return Ok(impact);
         }
         let now = self.backend.now();
@@ -89,7 +140,8 @@ impl AdminService {
             if row.standing != Standing::Disabled
                 && let Some(principal) = Principal::of_row(row, groups, &self.backend.settings, now)
             {
-                impact.add(id, row, &principal, &differences, now);
+                impact.add_restrictions(id, row, &principal, &differences, now);
+                impact.add_relaxations(id, row, &principal, differences.iter().chain(&immediate), now);
             }
         };
         self.people.for_each(add).await?;
@@ -105,11 +157,19 @@ impl AdminService {
 }
 
 impl Impact {
-    fn add(&mut self, id: UserId, row: &PersonRow, principal: &Principal, differences: &[Difference], now: Timestamp) {
+    fn add_restrictions(
+        &mut self,
+        id: UserId,
+        row: &PersonRow,
+        principal: &Principal,
+        differences: &[Difference],
+        now: Timestamp,
+    ) {
         let mut lost = Vec::new();
         let mut out_of_reach = Vec::new();
-        let mut gained = Vec::new();
         let mut by_domain = Vec::new();
+        let mut is_admitted = false;
+        let mut lacks_factor = false;
         let with_old_code = principal.with_old_email_code();
         let needs_code =
             |requirements| with_old_code.explain_all(requirements, now) == AccessVerdict::MailboxNotVerified;
@@ -119,28 +179,55 @@ impl Impact {
             if before.is_entitled() && !after.is_entitled() {
                 lost.push(difference);
             }
-            if !before.is_entitled() && after.is_entitled() {
-                gained.push(difference);
-            }
             self.needs_stronger_proof |= before.is_entitled() && difference.needs_stronger_proof(principal);
             if before.is_entitled() && needs_code(&difference.after) && !needs_code(&difference.before) {
                 by_domain.push(difference);
             }
-            if matches!(after, AccessVerdict::LevelTooLow { .. })
+            is_admitted |= matches!(after, AccessVerdict::Allowed { .. });
+            lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
+            if let AccessVerdict::LevelTooLow { level, .. } = after
                 && after != before
                 && row.standing != Standing::Invited
             {
+                self.needed_level = self.needed_level.max(level);
                 out_of_reach.push(difference);
             }
         }
-        let lists = [
-            (&mut self.lose_access, lost),
-            (&mut self.need_factor, out_of_reach),
-            (&mut self.gain_access, gained),
-            (&mut self.may_need_email_code, by_domain),
-        ];
-        for (people, places) in lists.into_iter().filter(|(_, places)| !places.is_empty()) {
-            people.items.push(AffectedPerson {
+        self.ready += usize::from(is_admitted && !lacks_factor && row.standing != Standing::Invited);
+        self.lose_access.add(id, row, principal, lost);
+        self.need_factor.add(id, row, principal, out_of_reach);
+        self.may_need_email_code.add(id, row, principal, by_domain);
+    }
+
+    fn add_relaxations<'d>(
+        &mut self,
+        id: UserId,
+        row: &PersonRow,
+        principal: &Principal,
+        differences: impl Iterator<Item = &'d Difference>,
+        now: Timestamp,
+    ) {
+        let mut gained = Vec::new();
+        for difference in differences {
+            let before = principal.explain_all(&difference.before, now);
+            let after = principal.explain_all(&difference.after, now);
+            let is_newly_listed = !before.is_entitled() && after.is_entitled();
+            let comes_within_reach = matches!(before, AccessVerdict::LevelTooLow { .. }) && after.is_allowed();
+            if is_newly_listed || comes_within_reach {
+                gained.push(difference);
+            }
+            self.accepts_weaker_proof |=
+                before.is_entitled() && after.is_entitled() && difference.accepts_weaker_proof(principal);
+        }
+        self.gain_access.add(id, row, principal, gained);
+    }
+}
+
+impl AffectedPeople {
+    /// Adds a person, unless `places` is empty.
+    fn add(&mut self, id: UserId, row: &PersonRow, principal: &Principal, places: Vec<&Difference>) {
+        if !places.is_empty() {
+            self.items.push(AffectedPerson {
                 address: principal.address.normalized(),
                 user_name: row.user_name.clone(),
                 id: id.to_string(),
@@ -156,6 +243,13 @@ impl Difference {
         let (old_level, old_age) = strictest(&self.before, principal);
         let (new_level, new_age) = strictest(&self.after, principal);
         new_level > old_level || new_age < old_age
+    }
+
+    /// What becomes public is reported as such.
+    fn accepts_weaker_proof(&self, principal: &Principal) -> bool {
+        let (old_level, old_age) = strictest(&self.before, principal);
+        let (new_level, new_age) = strictest(&self.after, principal);
+        !self.after.is_empty() && (new_level < old_level || new_age > old_age)
     }
 }
 

@@ -1,35 +1,31 @@
-//! Read-only admin operations: listing accounts, showing details and diagnosing sign-in problems.
-
-use std::net::IpAddr;
+//! Read-only admin operations: listing accounts and showing their details.
 
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
-use super::error::{AdminRefusal, Result, UseCaseError};
+use super::error::{AdminRefusal, Result};
+use super::last_email::LastEmail;
 use super::operation::parse;
 use super::service::{AccountRef, AdminService};
-use super::views::{
-    AccountPage, AccountState, AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView,
-};
+use super::views::{AccountPage, AccountState, AccountSummary, AccountView, EventView, FactorView, SessionView};
 use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
 use crate::hardware_tokens::HardwareTokens;
 use crate::import::non_blank;
-use crate::users::records::PeopleCursor;
-use crate::users::{AccountFilter, AccountOrder, AccountStatus, FoundAccount, address_of, is_valid_invitation};
+use crate::users::records::{EmailRecord, PeopleCursor};
+use crate::users::{AccountFilter, AccountSort, AccountStatus, FoundAccount, PeoplePage, address_of};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::Permission::ReadAccounts;
-use postern_core::model::{
-    Account, EmailAddress, Event, FactorRecord, FactorStrength, Network, NextAttempt, SessionOrigin, Timestamp, User,
-    UserId,
-};
+use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::gate::Target;
-use postern_core::rules::limits;
 use postern_core::rules::session_timeouts::SessionTimeouts;
 
 /// The number of accounts on a page.
-const PAGE_SIZE: usize = 50;
+pub(super) const PAGE_SIZE: usize = 50;
+
+/// The maximum number of words in a search. Each is looked for in every account.
+const MAX_SEARCH_WORDS: usize = 6;
 
 /// The maximum number of events in the details of an account.
 const MAX_EVENTS: usize = 30;
@@ -38,13 +34,16 @@ const MAX_EVENTS: usize = 30;
 #[derive(Clone, Debug, Default, Serialize, Deserialize, IntoParams)]
 #[into_params(parameter_in = Query)]
 pub struct AccountQuery {
-    /// An id, or words that are each a part of the name, the user name, or a current or former address.
+    /// An id, or up to 6 words that are each a part of the name, the user name, or a current or former address.
     pub search: Option<String>,
     /// The name of a group.
     pub group: Option<String>,
-    /// `invited`, `active`, `not-enrolled`, `disabled` or `has-role`.
+    /// `invited`, `active`, `not-enrolled`, `disabled`, `has-role`, or `rejected` if the mail server has rejected the
+    /// invitation.
     pub status: Option<String>,
-    /// `newest` (the default), `name`, `address` or `last-sign-in`.
+    /// `1`, `2` or `3`: the active accounts whose best factor gives this level.
+    pub level: Option<String>,
+    /// `newest` (the default), `name`, `address`, `last-sign-in`, `status` or `level`. A `-` before it reverses the order.
     pub sort: Option<String>,
 }
 
@@ -57,7 +56,14 @@ impl AccountQuery {
         let group = group.map(|name| {
             groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: "group".into(), name })
         });
+        let level = |text: &str| text.parse().ok().filter(|level| (1..=3).contains(level));
+        let level =
+            non_blank(self.level.as_ref()).map(|text| level(text).ok_or_else(|| AdminRefusal::invalid("level")));
+        if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {
+            return Err(AdminRefusal::invalid("search"));
+        }
         Ok(AccountFilter {
+            level: level.transpose()?,
             search: self.search.clone(),
             group: group.transpose()?,
             status: status.transpose()?,
@@ -65,9 +71,9 @@ impl AccountQuery {
         })
     }
 
-    fn order(&self) -> Result<AccountOrder, AdminRefusal> {
-        let Some(name) = non_blank(self.sort.as_ref()) else { return Ok(AccountOrder::default()) };
-        AccountOrder::ALL.into_iter().find(|order| order.name() == name).ok_or_else(|| AdminRefusal::invalid("sort"))
+    pub(super) fn parse_sort(&self) -> Result<AccountSort, AdminRefusal> {
+        let Some(text) = non_blank(self.sort.as_ref()) else { return Ok(AccountSort::default()) };
+        AccountSort::parse(text).ok_or_else(|| AdminRefusal::invalid("sort"))
     }
 }
 
@@ -80,15 +86,40 @@ impl AdminService {
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
-        let page = self
-            .people
-            .page(&query.parse(catalog.groups())?, query.order()?, self.open_cursor(cursor)?, PAGE_SIZE)
-            .await?;
-        let mut items = Vec::new();
-        for found in self.repository.load_accounts(&page.ids).await? {
-            items.extend(InternalError::skip_unreadable(self.summarize(&found, catalog.groups()))?);
-        }
+        let page = self.find_people(query, cursor, PAGE_SIZE).await?;
+        let items = self.load_summaries(&page.ids, catalog.groups()).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
+    }
+
+    /// Returns those of the accounts with these ids that exist.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
+        self.require(ReadAccounts)?;
+        let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
+        Ok(self.load_summaries(&ids, self.registry.current().await?.groups()).await?)
+    }
+
+    async fn load_summaries(&self, ids: &[UserId], groups: &Groups) -> Result<Vec<AccountSummary>, InternalError> {
+        let mut items = Vec::new();
+        let accounts = self.repository.load_accounts(ids).await?;
+        for (found, last_email) in accounts.iter().zip(self.repository.last_emails(&accounts).await?) {
+            items.extend(InternalError::skip_unreadable(self.summarize(found, last_email, groups))?);
+        }
+        Ok(items)
+    }
+
+    /// Returns the ids of up to `limit` matching accounts. The caller checks the operator's permission.
+    pub(super) async fn find_people(
+        &self,
+        query: &AccountQuery,
+        cursor: Option<String>,
+        limit: usize,
+    ) -> Result<PeoplePage> {
+        let filter = query.parse(self.registry.current().await?.groups())?;
+        Ok(self.people.page(&filter, query.parse_sort()?, self.open_cursor(cursor)?, limit).await?)
     }
 
     pub(super) fn open_cursor(&self, cursor: Option<String>) -> Result<Option<PeopleCursor>, AdminRefusal> {
@@ -97,9 +128,10 @@ impl AdminService {
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
-    fn summarize(
+    pub(super) fn summarize(
         &self,
         FoundAccount { id, user }: &FoundAccount,
+        last_email: Option<EmailRecord>,
         groups: &Groups,
     ) -> Result<Option<AccountSummary>, InternalError> {
         let (Some(account), Some(address)) = (&user.account, address_of(user)?) else { return Ok(None) };
@@ -120,6 +152,7 @@ impl AdminService {
             sessions: sessions.len(),
             app_passwords: account.app_passwords.len(),
             groups: groups.names(&account.groups),
+            last_email: last_email.map(|record| LastEmail::new(record, self.backend.now())),
         }))
     }
 
@@ -133,7 +166,8 @@ impl AdminService {
         let found = self.find_account(account).await?;
         let now = self.backend.now();
         let catalog = self.registry.refresh().await?;
-        let summary = self.summarize(&found, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
+        let last_email = self.repository.last_emails(std::slice::from_ref(&found)).await?.pop().flatten();
+        let summary = self.summarize(&found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
         let factors =
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));
@@ -153,6 +187,7 @@ impl AdminService {
             disabled_at: summary.disabled_at,
             role: summary.role,
             groups: summary.groups,
+            last_email: summary.last_email,
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
             sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
@@ -162,40 +197,6 @@ impl AdminService {
             older_events: activity.len().saturating_sub(MAX_EVENTS),
             activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
         })
-    }
-
-    /// Diagnoses why somebody cannot sign in or open an application. `account` may be an address that has no account,
-    /// and `source` is their IP address, if known.
-    ///
-    /// # Errors
-    ///
-    /// As [`Self::account`].
-    pub async fn diagnose(&self, account: AccountRef<'_>, source: Option<IpAddr>) -> Result<Diagnosis> {
-        self.require(ReadAccounts)?;
-        let now = self.backend.now();
-        let (address, mut reasons, applications) = match self.find_account(account).await {
-            Ok(FoundAccount { id, user }) => {
-                let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
-                let mut reasons = Vec::new();
-                if let Ok(given) = account.to_string().parse::<EmailAddress>()
-                    && given.normalized() != address.normalized()
-                    && self.repository.is_reserved(&given).await?
-                {
-                    reasons.push(Reason::AddressReserved);
-                }
-                reasons.extend(self.reasons_with_account(id, &user, now).await?);
-                let catalog = self.registry.refresh().await?;
-                (address, reasons, catalog.verdicts(&self.principal(&user, &catalog)?, now))
-            }
-            Err(UseCaseError::Refused(AdminRefusal::NoAccount)) => {
-                let address = account.to_string().parse().map_err(|_| AdminRefusal::NoAccount)?;
-                let reason = self.reason_without_account(&address).await?;
-                (address, vec![reason], Vec::new())
-            }
-            Err(error) => return Err(error),
-        };
-        reasons.extend(self.reasons_for_missing_code(&address, source.map(Network::from), now).await?);
-        Ok(Diagnosis { address: (&address).into(), reasons, applications })
     }
 
     /// Evaluates the gate's rules for an account and a URL. Without a scheme, the URL is taken to be `https`.
@@ -217,75 +218,10 @@ impl AdminService {
     pub(super) fn principal(&self, user: &User, catalog: &Catalog) -> Result<Principal> {
         Ok(Principal::of(user, catalog.groups(), &self.backend.settings)?.ok_or(AdminRefusal::NoAccount)?)
     }
-
-    async fn reason_without_account(&self, address: &EmailAddress) -> Result<Reason, InternalError> {
-        if self.repository.is_reserved(address).await? {
-            return Ok(Reason::AddressReserved);
-        }
-        Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
-    }
-
-    async fn reasons_with_account(&self, id: UserId, user: &User, now: Timestamp) -> Result<Vec<Reason>> {
-        let mut reasons = Vec::from_iter(user.is_disabled().then_some(Reason::Disabled));
-        if let Some(invitation) = user.invitation() {
-            let is_valid = is_valid_invitation(&mut self.backend.begin(), *invitation).await?;
-            let until = invitation.expires_at.rfc3339();
-            reasons.push(if is_valid { Reason::Invited { until } } else { Reason::InvitationExpired });
-            return Ok(reasons);
-        }
-        for kind in self.users.factors().kinds() {
-            if !second_factors(user).any(|record| record.kind == kind) {
-                continue;
-            }
-            let factor = kind.to_string();
-            match self.users.next_attempt_for_user(id, &kind, now).await? {
-                NextAttempt::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
-                NextAttempt::Never => reasons.push(Reason::FactorBlocked { factor }),
-                NextAttempt::Left(_) => {}
-            }
-        }
-        let required = assurance::required_strength(user);
-        if assurance::kinds_with_strength(user, required.min(FactorStrength::Code)).is_empty() {
-            reasons.push(Reason::RecoveryLinkNeeded);
-        } else if assurance::kinds_with_strength(user, required).is_empty() {
-            reasons.push(Reason::ApprovedKeyNeeded);
-        }
-        if user.suspended().next().is_some() {
-            reasons.push(Reason::FactorsSuspended);
-        }
-        if self.users.lacks_second_factor(user) {
-            reasons.push(Reason::SecondFactorNeeded);
-        }
-        if let Some(codes) = user.find_by_kind(&recovery_codes::KIND)
-            && recovery_codes::State::read(&codes.state)?.remaining() == 0
-        {
-            reasons.push(Reason::NoRecoveryCodeLeft);
-        }
-        Ok(reasons)
-    }
-
-    async fn reasons_for_missing_code(
-        &self,
-        address: &EmailAddress,
-        source: Option<Network>,
-        now: Timestamp,
-    ) -> Result<Vec<Reason>> {
-        let mut reasons = Vec::new();
-        for (limit, key, window) in self.email_codes.sign_in_limits(address, source, now).await? {
-            if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
-                reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
-            }
-        }
-        let throttle = self.backend.store.throttle_state(&self.email_codes.failures_key(address), now).await?;
-        if throttle.failures >= limits::FAILURES_FOR_LONG_CODES {
-            reasons.push(Reason::LongerCodes);
-        }
-        Ok(reasons)
-    }
 }
 
 /// Returns the confirmed factors except the email address, including recovery codes.
-fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
+pub(super) fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
     user.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
 }
 

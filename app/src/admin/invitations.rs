@@ -1,6 +1,6 @@
 //! Invites people, one at a time or from a file. An invitation creates the account.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use postern_core::engine::{Paged, Transaction};
@@ -9,7 +9,9 @@ use postern_core::model::{
     Account, EmailAddress, FactorRecord, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
 };
 use postern_core::rules::limits;
+use serde_json::json;
 
+use super::digest::plan_digest;
 use super::error::{AdminRefusal, MAX_GROUPS, Result, UseCaseError};
 use super::invitees::InviteeFile;
 use super::service::{AdminService, account_mut};
@@ -19,8 +21,8 @@ use crate::audit::Action;
 use crate::import::FileProblem;
 use crate::users::records::InvitationTicket;
 use crate::users::{
-    AccountFilter, AccountOrder, INVITATION, Invitee, UserEdit, address_factor, address_of, inviter_name, tables,
-    user_names,
+    AccountFilter, AccountOrder, INVITATION, Invitee, UserEdit, address_factor, address_of, inviter_address,
+    stage_queued_email, tables, user_names,
 };
 use crate::{email, i18n};
 
@@ -34,6 +36,36 @@ struct Staged {
     earlier_groups: Vec<GroupName>,
     /// Whether the person had a valid invitation that gives the same.
     is_repetition: bool,
+    /// Whether the invitation creates the account.
+    is_new: bool,
+}
+
+/// A file that has been checked.
+struct ImportPlan {
+    /// The people to invite, each with the result of a trial.
+    trials: Vec<(Invitee, Staged)>,
+    /// Says who is not invited.
+    report: InvitationReport,
+    digest: String,
+}
+
+/// What an import would do.
+#[derive(Clone, Debug)]
+pub struct ImportPreview {
+    /// The invitations that it would send, in the order of the file.
+    pub people: Vec<PlannedInvitation>,
+    pub report: InvitationReport,
+    /// Identifies these invitations, for [`AdminService::import_as_previewed`].
+    pub digest: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct PlannedInvitation {
+    pub invitation: Invitation,
+    /// Whether it creates the account. Otherwise it replaces an earlier invitation.
+    pub is_new: bool,
+    /// Whether the file gives the user name. One that Postern chooses can differ from that of the preview.
+    pub has_chosen_user_name: bool,
 }
 
 /// What an invitation does to the groups of somebody who was invited before.
@@ -71,14 +103,64 @@ impl AdminService {
         groups: &[GroupName],
         language: Language,
     ) -> Result<InvitationReport> {
+        let plan = self.try_import(csv, groups, language).await?;
+        self.commit_import(plan).await
+    }
+
+    /// Like [`Self::import_invitations`], after a preview that had this [digest](ImportPreview::digest).
+    ///
+    /// # Errors
+    ///
+    /// Also `ChangedSincePreview`, if the invitations would differ from those of the preview. None is sent then.
+    pub async fn import_as_previewed(
+        &self,
+        csv: &str,
+        groups: &[GroupName],
+        language: Language,
+        digest: &str,
+    ) -> Result<InvitationReport> {
+        let plan = self.try_import(csv, groups, language).await?;
+        if plan.digest != digest {
+            return Err(AdminRefusal::ChangedSincePreview.into());
+        }
+        self.commit_import(plan).await
+    }
+
+    async fn commit_import(&self, plan: ImportPlan) -> Result<InvitationReport> {
+        let ImportPlan { trials, mut report, .. } = plan;
+        for (invitee, _) in trials {
+            let staged = self.commit_invitation(&invitee, EarlierGroups::Replace).await?;
+            report.add(&staged.invitation, &staged.earlier_groups);
+        }
+        Ok(report)
+    }
+
+    /// Returns what [`Self::import_invitations`] would do, and changes nothing.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::import_invitations`].
+    pub async fn preview_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPreview> {
+        let ImportPlan { trials, mut report, digest } = self.try_import(csv, groups, language).await?;
+        let mut people = Vec::new();
+        for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
+            report.add(&invitation, &earlier_groups);
+            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name: invitee.user_name.is_some() });
+        }
+        Ok(ImportPreview { people, report, digest })
+    }
+
+    /// Checks a file, and changes nothing.
+    async fn try_import(&self, csv: &str, groups: &[GroupName], language: Language) -> Result<ImportPlan> {
         self.require(SupportAccounts)?;
         let InviteeFile { rows, skipped, ignored_columns } =
             InviteeFile::read(csv, groups, language).map_err(AdminRefusal::from)?;
         let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
         let mut problems = Vec::new();
-        let mut invitees = Vec::new();
+        let mut trials = Vec::new();
         let mut addresses = BTreeSet::new();
         let mut names = BTreeSet::new();
+        let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
         for (place, invitee) in rows {
             self.require_for(&invitee)?;
             let Invitee { address, user_name, .. } = &invitee;
@@ -89,7 +171,14 @@ impl AdminService {
             // A trial, whose transaction is dropped.
             match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,
-                Ok(_) => invitees.push(invitee),
+                Ok(staged) => {
+                    let planned = emails_per_mailbox.entry(address.without_subaddress()).or_default();
+                    if let Some(until) = self.emails.next_mass_email_at(address, *planned).await? {
+                        problems.push(FileProblem::new(&place, AdminRefusal::TooManyEmails { until }.message()));
+                    }
+                    *planned += 1;
+                    trials.push((invitee, staged));
+                }
                 Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AccountDisabled))) => {
                     report.have_account += 1;
                     report.skipped.push(FileProblem::new(&address.to_string(), t!("import-skipped-has-account")));
@@ -102,16 +191,13 @@ impl AdminService {
             return Err(AdminRefusal::from(problems).into());
         }
         let existing = Arc::clone(self.registry.refresh().await?.groups());
-        let named = invitees.iter().flat_map(|invitee| &invitee.groups);
+        let named = trials.iter().flat_map(|(invitee, _)| &invitee.groups);
         let new_groups: BTreeSet<&GroupName> = named.filter(|name| existing.find(name).is_none()).collect();
         if existing.count() + new_groups.len() > MAX_GROUPS {
             return Err(AdminRefusal::TooManyGroups.into());
         }
-        for invitee in invitees {
-            let staged = self.commit_invitation(&invitee, EarlierGroups::Replace).await?;
-            report.add(&staged.invitation, &staged.earlier_groups);
-        }
-        Ok(report)
+        let digest = import_digest(&trials, &existing);
+        Ok(ImportPlan { trials, report, digest })
     }
 
     /// Sends an invitation again with a new link, even an expired one, and extends it. Nothing else changes, not even
@@ -119,7 +205,7 @@ impl AdminService {
     ///
     /// # Errors
     ///
-    /// `NoInvitation` if the address has none, or it was accepted or revoked.
+    /// `NoInvitation` if the address has none, or it was accepted or revoked, and `TooManyEmails`.
     pub async fn resend_invitation(&self, address: &EmailAddress) -> Result<Invitation> {
         self.require(SupportAccounts)?;
         let mut tx = self.backend.begin();
@@ -129,6 +215,9 @@ impl AdminService {
             let catalog = self.registry.current().await?;
             let invitation = PendingInvitation { resent_by, ..invitation };
             let sent = self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+            if !tx.is_retry() {
+                self.count_email_to(address).await?;
+            }
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await? {
                 return Ok(sent);
@@ -166,7 +255,8 @@ impl AdminService {
     pub async fn invitations(&self, cursor: Option<String>) -> Result<Paged<Invitation>> {
         self.require(ReadAccounts)?;
         let filter = AccountFilter { has_invitation: true, ..AccountFilter::default() };
-        let page = self.people.page(&filter, AccountOrder::Address, self.open_cursor(cursor)?, PAGE_SIZE).await?;
+        let page =
+            self.people.page(&filter, AccountOrder::Address.into(), self.open_cursor(cursor)?, PAGE_SIZE).await?;
         let accounts = self.repository.load_accounts(&page.ids).await?;
         let catalog = self.registry.refresh().await?;
         let now = self.backend.now();
@@ -183,6 +273,9 @@ impl AdminService {
         let mut tx = self.backend.begin();
         loop {
             let staged = self.stage_invitation(&mut tx, invitee, earlier_groups).await?;
+            if !tx.is_retry() {
+                self.count_email_to(&invitee.address).await?;
+            }
             if tx.commit().await? {
                 return Ok(staged);
             }
@@ -196,7 +289,9 @@ impl AdminService {
         earlier_groups: EarlierGroups,
     ) -> Result<Staged> {
         let issuer = self.issue(tx).await?;
-        let mut edit = match self.edit_invited(tx, &invitee.address).await? {
+        let invited = self.edit_invited(tx, &invitee.address).await?;
+        let is_new = invited.is_none();
+        let mut edit = match invited {
             Some(edit) => edit,
             None => self.create_invited(tx, invitee).await?,
         };
@@ -217,6 +312,7 @@ impl AdminService {
                 issuer,
                 resent_by: None,
                 link_nonce: None,
+                is_rejected: false,
             }
         } else {
             // The help desk can only send an administrator's invitation again.
@@ -233,7 +329,7 @@ impl AdminService {
         let sent = self.send_invitation(tx, &mut edit, invitation, &groups.all).await?;
         let invitation = Invitation { created_groups: groups.created, ..sent };
         self.users.save(tx, edit).await?;
-        Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition })
+        Ok(Staged { invitation, earlier_groups: groups.all.names(&earlier.groups), is_repetition, is_new })
     }
 
     /// Gives an invited account the names and the language of `invitee`.
@@ -309,16 +405,19 @@ impl AdminService {
         let now = tx.now;
         let expires_at = now + limits::INVITATION_LIFETIME;
         let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-        let inviter = inviter_name(tx, invitation).await?;
+        let inviter = inviter_address(tx, invitation).await?;
         let ticket = InvitationTicket { user: edit.id, nonce: self.backend.entropy.id() };
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
         let account = account_mut(&mut edit.user)?;
-        account.invitation = Some(PendingInvitation { expires_at, link_nonce: Some(ticket.nonce), ..invitation });
+        let link_nonce = Some(ticket.nonce);
+        account.invitation = Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, ..invitation });
         let mut event = self.event(Action::InvitationSent).address(&address);
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
         let render = || email::invitation(self.emails.sender(), address, inviter.as_deref(), link, now);
-        self.emails.stage(tx, i18n::with_language(account.language, render))?;
+        let email = i18n::with_language(account.language, render);
+        stage_queued_email(tx, edit.id, &email)?;
+        self.emails.stage(tx, email)?;
         tx.put(&tables::last_invitation(), &expires_at, Some(expires_at))?;
         edit.effects.audit.push(event.about(edit.id, &edit.user));
         Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoInvitation)?)
@@ -326,9 +425,20 @@ impl AdminService {
 }
 
 /// Returns whether an invited account has something that only an administrator can give.
-fn has_administrators_grants(user: &User) -> bool {
+pub(super) fn has_administrators_grants(user: &User) -> bool {
     user.invitation().is_some_and(|invitation| invitation.is_from_administrator)
         || user.account.as_ref().is_some_and(|account| !account.groups.is_empty())
+}
+
+/// Leaves out what differs from one trial to the next: the expiry, and the user names that Postern chooses.
+fn import_digest(trials: &[(Invitee, Staged)], groups: &Groups) -> String {
+    let rows = trials.iter().map(|(invitee, Staged { invitation, earlier_groups, is_new, .. })| {
+        let user_name = invitee.user_name.as_ref().map(ToString::to_string);
+        let address = invitee.address.normalized();
+        json!([address, user_name, invitation.display_name, invitation.groups, earlier_groups, is_new])
+    });
+    let names = trials.iter().flat_map(|(invitee, _)| invitee.groups.iter().cloned());
+    plan_digest(&serde_json::Value::Array(rows.collect()), names, groups)
 }
 
 fn gives_the_same(a: &Account, b: &Account) -> bool {

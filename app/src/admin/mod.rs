@@ -5,21 +5,31 @@
 //! |---|---|
 //! | `operator`, `access` | who the operator is: the command line, a session with a role, or an admin token |
 //! | `service`, `roles`, `operation` | changing accounts and their roles |
-//! | `inspect`, `views` | listing and diagnosing accounts |
+//! | `inspect`, `person`, `views` | listing and showing accounts |
+//! | `diagnosis` | whether somebody can sign in, and why not |
 //! | `applications`, `impact`, `groups` | changing who may open what, and whom that affects |
-//! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
+//! | `digest` | tying a confirmation to its preview |
+//! | `invitations`, `hardware_tokens`, `audit`, `overview` | the other use cases |
+//! | `email`, `last_email` | the last email to each person, and test emails |
+//! | `application_profile` | what the console shows about an application |
+//! | `people`, `bulk`, `reminders` | the console's list of people, and actions on several of them |
 //! | `invitees` | reading the people to invite from forms and files |
 //! | `console`, `api`, `api_applications` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
-//! | `tables` | what the status routes store |
+//! | `tables` | what the status routes and test emails store |
 
 mod access;
 mod api;
 mod api_applications;
+mod application_profile;
 mod applications;
 mod audit;
 mod auth;
+mod bulk;
 mod console;
+mod diagnosis;
+mod digest;
+mod email;
 mod error;
 mod groups;
 mod hardware_tokens;
@@ -27,9 +37,14 @@ mod impact;
 mod inspect;
 mod invitations;
 mod invitees;
+mod last_email;
 mod log_filter;
 mod operation;
 mod operator;
+mod overview;
+mod people;
+mod person;
+mod reminders;
 mod roles;
 mod service;
 pub mod status_api;
@@ -42,21 +57,29 @@ pub use access::{Authorizer, NewAdminToken};
 pub use applications::{
     ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind, RefusalView,
 };
-pub use audit::{AuditQuery, ExportFormat};
+pub use audit::{AuditEntry, AuditQuery, ExportFormat, NamedApplication, NamedPerson};
 pub use auth::{Admin, AdminAuthenticator, Login};
+pub use bulk::{BulkAction, BulkEntry, BulkPreview, BulkResults, MAX_BULK, Selection, Skip};
 #[cfg(test)]
 pub(crate) use console::samples::samples;
+pub use email::{MailStatus, RejectedInvitations};
 pub use error::{AdminRefusal, Result, UseCaseError};
-pub use groups::{GroupFields, GroupView};
-pub use impact::{AffectedPeople, AffectedPerson, Impact};
+pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupView};
+pub use hardware_tokens::{InventoryToken, TokenAssignee, TokenFilter};
+pub use impact::{AffectedPeople, AffectedPerson, Impact, LevelCoverage};
 pub use inspect::AccountQuery;
+pub use invitations::{ImportPreview, PlannedInvitation};
+pub use last_email::{EmailStatus, LastEmail};
 pub use operation::{AccountOperation, OperationKind};
 pub(crate) use operator::Operator;
+pub use people::{ListedPerson, PeopleList};
+pub use reminders::Reminder;
 pub use service::{AccountRef, AdminService};
 pub use tables::LogFilter;
 pub use views::{
     AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView,
-    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, Reason, SessionView, TokenImportReport,
+    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, Reason, SessionView, SignInMethod,
+    TokenImportReport,
 };
 
 use crate::ui::Routes;

@@ -1,4 +1,4 @@
-//! A change to an account as data, which the console's form and the API's route both submit.
+//! A change to an account as data, as the API's route takes it.
 
 use std::str::FromStr;
 

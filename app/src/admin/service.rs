@@ -117,15 +117,17 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
-        self.update_account(self.find_other_target(SupportAccounts, account).await?.id, |UserEdit { user, .. }| {
-            let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
-            let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
-            assurance::revoke_factors(user, None, |factor| factor.id == id);
-            let mut change = self.notified_change(AccountChange::FactorRemoved(factor.name));
-            change.event.factor = Some(factor.kind);
-            Ok(change)
-        })
-        .await
+        let account = self.find_other_target(SupportAccounts, account).await?.id;
+        self.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
+    }
+
+    fn revoke_factor(&self, user: &mut User, id: FactorId) -> Result<Change> {
+        let factor = user.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
+        let factor = factor.ok_or_else(|| AdminRefusal::invalid("factor"))?.clone();
+        assurance::revoke_factors(user, None, |factor| factor.id == id);
+        let mut change = self.notified_change(AccountChange::FactorRemoved(factor.name));
+        change.event.factor = Some(factor.kind);
+        Ok(change)
     }
 
     /// Approves a security key for assurance level 3. A suspended key becomes usable again. If the account has a role,
@@ -170,6 +172,15 @@ impl AdminService {
     ///
     /// See [`Self::apply`].
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
+        self.recover(account, &[]).await
+    }
+
+    /// Like [`Self::issue_recovery_link`], and [removes](Self::remove_factor) the `lost` factors in the same commit.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::apply`].
+    pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.find_other_target(SupportAccounts, account).await?;
         self.reset_email_code_failures(&found.user).await?;
         let mut tx = self.backend.begin();
@@ -179,6 +190,10 @@ impl AdminService {
             let mut edit = self.edit(&mut tx, found.id).await?;
             if edit.user.is_disabled() {
                 return Err(Refusal::AccountDisabled.into());
+            }
+            for id in lost {
+                let change = self.revoke_factor(&mut edit.user, *id)?;
+                record_change(&mut edit, change)?;
             }
             account_mut(&mut edit.user)?.recovery_link = Some(link);
             // A lockout would block enrolling a replacement factor.
@@ -218,6 +233,7 @@ impl AdminService {
             account.changes.invalidate_links(tx.now);
             if let Some(invitation) = &mut account.invitation {
                 invitation.link_nonce = None;
+                invitation.is_rejected = false;
             }
             if let Some(invitation) = account.invitation
                 && is_valid_invitation(&mut tx, invitation).await?
@@ -226,6 +242,9 @@ impl AdminService {
                 let catalog = self.registry.current().await?;
                 let invitation = PendingInvitation { resent_by, ..invitation };
                 self.send_invitation(&mut tx, &mut edit, invitation, catalog.groups()).await?;
+                if !tx.is_retry() {
+                    self.count_email_to(new).await?;
+                }
             }
             let Change { event, notification } = self.notified_change(AccountChange::AddressChanged(new.masked()));
             self.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
@@ -462,11 +481,7 @@ impl AdminService {
 
     /// Adds a changed account to the transaction, with the record of the change.
     pub(super) async fn save(&self, tx: &mut Transaction<'_>, mut edit: UserEdit<'_>, change: Change) -> Result<()> {
-        edit.effects.audit.push(change.event.about(edit.id, &edit.user));
-        if let Some(change) = change.notification {
-            edit.effects.log_external(change.kind(), EventSource::Operator)?;
-            edit.effects.notify_of_operator(&edit.user, &change)?;
-        }
+        record_change(&mut edit, change)?;
         Ok(self.users.save(tx, edit).await?)
     }
 
@@ -501,6 +516,16 @@ impl AdminService {
     pub(super) async fn catch_up(&self) {
         metrics::best_effort("audit event", self.upkeep.record_failures().await);
     }
+}
+
+/// Adds the audit event of a change to an edit, and what the owner is told about it.
+pub(super) fn record_change(edit: &mut UserEdit<'_>, change: Change) -> Result<(), InternalError> {
+    edit.effects.audit.push(change.event.about(edit.id, &edit.user));
+    if let Some(change) = change.notification {
+        edit.effects.log_external(change.kind(), EventSource::Operator)?;
+        edit.effects.notify_of_operator(&edit.user, &change)?;
+    }
+    Ok(())
 }
 
 pub(super) fn account_mut(user: &mut User) -> Result<&mut Account, AdminRefusal> {

@@ -2,12 +2,13 @@
 //! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::extract::Request;
 use axum::middleware::{Next, from_fn_with_state};
 use http::{HeaderValue, header};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::Clock;
+use postern_core::port::{Clock, Mailer};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
@@ -17,7 +18,7 @@ use super::service::AdminService;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
-use crate::audit::{Action, Actor};
+use crate::audit::{Action, Actor, StoreMemory};
 
 /// The maximum length of a log filter, in bytes.
 const MAX_FILTER_BYTES: usize = 1_000;
@@ -39,8 +40,25 @@ pub struct AdminState {
 pub trait Process: Send + Sync {
     async fn store_status(&self) -> StoreStatus;
 
+    /// Returns `None` unless the store is Redis, has a memory limit and responds.
+    async fn store_memory(&self) -> Option<StoreMemory>;
+
+    /// Returns `None` if this process makes no scheduled backups.
+    async fn backup_status(&self) -> Option<BackupStatus>;
+
     /// Returns `false` if the last attempt to reach the mail server failed.
-    fn is_mail_up(&self) -> bool;
+    fn is_mail_up(&self) -> bool {
+        self.mail_failure().is_none()
+    }
+
+    /// Returns the reason if the last attempt to reach the mail server failed: its reply, or why there was none.
+    fn mail_failure(&self) -> Option<String>;
+
+    /// Returns the mail server in use, or `None` in the demo.
+    fn mail_server(&self) -> Option<MailServer>;
+
+    /// Returns what delivers an email at once, bypassing the queue.
+    fn mailer(&self) -> &dyn Mailer;
 
     fn log_filter(&self) -> String;
 
@@ -50,6 +68,31 @@ pub trait Process: Send + Sync {
     ///
     /// Returns a hint for the operator if the filter is invalid.
     fn set_log_filter(&self, filter: &str) -> Result<String, String>;
+}
+
+/// The mail server, without its credentials.
+#[derive(Clone, Debug)]
+pub struct MailServer {
+    /// `host:port`.
+    pub address: String,
+    /// The `From` header of emails.
+    pub sender: String,
+}
+
+/// The state of scheduled backups.
+#[derive(Clone, Copy, Debug)]
+pub struct BackupStatus {
+    /// The setting `backup.every`.
+    pub interval: Duration,
+    /// The age of the newest backup in `backup.dir`, if there is one.
+    pub age: Option<Duration>,
+}
+
+impl BackupStatus {
+    /// Returns whether the newest backup is more than two intervals old.
+    pub fn is_overdue(&self) -> bool {
+        self.age.is_some_and(|age| age > 2 * self.interval)
+    }
 }
 
 pub struct StoreStatus {

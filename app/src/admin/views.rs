@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use super::last_email::LastEmail;
 use crate::applications::{ApplicationVerdict, Groups};
-use crate::hardware_tokens::InventoryRecord;
 use crate::import::FileProblem;
 use crate::oidc::DeviceView;
 use crate::users::address_of;
@@ -90,6 +90,8 @@ pub struct AccountSummary {
     /// The groups, sorted.
     #[schema(value_type = Vec<String>)]
     pub groups: Vec<GroupName>,
+    /// The last email to the current address, or null if there was none.
+    pub last_email: Option<LastEmail>,
 }
 
 /// The details of an account.
@@ -136,6 +138,8 @@ pub struct AccountView {
     pub activity: Vec<EventView>,
     /// How many older events `activity` leaves out. The audit log has all of them.
     pub older_events: usize,
+    /// The last email to the current address, or null if there was none.
+    pub last_email: Option<LastEmail>,
 }
 
 /// A second factor of an account.
@@ -227,8 +231,12 @@ pub enum Reason {
     SignUpClosed,
     /// The account has not signed in yet. Its invitation is valid until this time.
     Invited { until: String },
-    /// The account has never signed in, and its invitation has expired or was revoked.
+    /// The account has never signed in, and its invitation has expired.
     InvitationExpired,
+    /// The account has never signed in, and its invitation was revoked: by an operator, or with its sender's role.
+    InvitationRevoked,
+    /// There is no account, and the address is a subaddress of a disabled one.
+    MailboxDisabled,
     /// The factor is in backoff after too many failed attempts.
     FactorWaits { factor: String, until: String },
     /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
@@ -249,6 +257,45 @@ pub enum Reason {
     SecondFactorNeeded,
     /// Every recovery code is used.
     NoRecoveryCodeLeft,
+    /// A recovery link works until this time.
+    RecoveryLinkIssued { until: String },
+    /// This build does not have the kind of the factor with this name.
+    FactorUnsupported { name: String },
+    /// The stored state of the factor with this name is corrupt.
+    FactorDamaged { name: String },
+    /// The key with this name was registered while the portal had another host.
+    KeyForOtherHost { name: String, host: String },
+    /// A key was refused because its signature counter did not increase, and none was accepted since.
+    KeyCloned,
+    /// An operator has set the address, and no email code was verified since.
+    AddressNotVerified,
+    /// The account has a role, but no key with which it works.
+    RoleKeyNeeded,
+    /// No email can be sent.
+    MailServerDown { reply: String },
+    /// The mail server has rejected the last email.
+    EmailRejected { reply: String },
+    /// An attempt to send the last email has failed, and will be repeated.
+    EmailDelayed { reply: String },
+    /// The last email could not be sent in time.
+    EmailExpired,
+    /// The person's network cannot start a session until this time.
+    TooManySessions { until: String },
+    /// The store fails its health check, for example because its disk is full or nearly so.
+    StoreUnhealthy { problem: String },
+}
+
+/// A way to sign in. All but `passkey` and `invitation` begin with an email code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum SignInMethod {
+    Passkey,
+    SecondFactor,
+    RecoveryCode,
+    TrustedBrowser,
+    EmailCode,
+    RecoveryLink,
+    Invitation,
 }
 
 /// Why somebody cannot sign in or open an application.
@@ -257,7 +304,9 @@ pub struct Diagnosis {
     #[serde(flatten)]
     #[schema(value_type = AddressMembers, inline)]
     pub address: DisplayAddress,
-    /// What prevents signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
+    /// The ways to sign in that work now. Empty if the person cannot sign in.
+    pub sign_in_methods: Vec<SignInMethod>,
+    /// What prevents or restricts signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
     #[schema(value_type = Vec<Object>)]
     pub reasons: Vec<Reason>,
     /// The applications. Each has a `name`, a `url` and an `access` with a `verdict`.
@@ -332,7 +381,12 @@ impl InvitationReport {
     /// Counts an invitation that was sent. `earlier_groups` are those of the invitation that it has replaced.
     pub(super) fn add(&mut self, invitation: &Invitation, earlier_groups: &[GroupName]) {
         self.invited += 1;
-        self.created_groups.extend(invitation.created_groups.iter().map(ToString::to_string));
+        for group in &invitation.created_groups {
+            // In a preview, each invitation with a new group would create it.
+            if !self.created_groups.iter().any(|known| known.eq_ignore_ascii_case(group.as_str())) {
+                self.created_groups.push(group.to_string());
+            }
+        }
         for group in &invitation.groups {
             *self.groups.entry(group.to_string()).or_default() += 1;
         }
@@ -382,7 +436,7 @@ fn describe_omissions(ignored_columns: &[String], skipped: &[FileProblem], max_l
 }
 
 /// Returns the first `max` entries. If there are more, a last one says how many.
-fn first_entries(entries: impl ExactSizeIterator<Item = String>, max: usize) -> Vec<String> {
+pub(super) fn first_entries(entries: impl ExactSizeIterator<Item = String>, max: usize) -> Vec<String> {
     let omitted = entries.len().saturating_sub(max);
     entries.take(max).chain((omitted > 0).then(|| t!("import-more-entries", count = omitted))).collect()
 }
@@ -409,16 +463,6 @@ pub struct HardwareTokenView {
     pub user: Option<String>,
     /// Whether the user has confirmed it, so that it is a factor of their account.
     pub confirmed: bool,
-}
-
-impl HardwareTokenView {
-    pub(super) fn new(record: InventoryRecord, user: Option<&User>) -> Self {
-        let account = user.and_then(|user| user.account.as_ref());
-        let assigned = account.and_then(|it| it.hardware_tokens.iter().find(|token| token.serial == record.serial));
-        let confirmed = user.zip(assigned).is_some_and(|(user, token)| user.any_factor(token.factor).is_some());
-        let user = assigned.and(account).map(|account| account.user_name.to_string());
-        Self { kind: record.state.kind().to_string(), serial: record.serial, user, confirmed }
-    }
 }
 
 /// What an import of hardware tokens did.

@@ -182,6 +182,10 @@ impl Problem {
         self.kind.code
     }
 
+    pub const fn status(&self) -> StatusCode {
+        self.status
+    }
+
     pub fn has_status(&self, status: StatusCode) -> bool {
         self.status == status
     }

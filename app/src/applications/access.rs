@@ -5,7 +5,7 @@ use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::email_code;
 use postern_core::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp, User};
-use postern_core::rules::gate::{Method, Requirement, SessionProofs, Shortfall, Target};
+use postern_core::rules::gate::{Member, Method, Requirement, SessionProofs, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
 
@@ -200,6 +200,20 @@ pub struct ApplicationVerdict {
     pub needs_factor_by: Option<String>,
 }
 
+/// Why an account can or cannot open an application.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ApplicationAccess {
+    pub id: String,
+    pub name: String,
+    /// The level that the application requires where the account would begin.
+    pub level: u8,
+    pub verdict: AccessVerdict,
+    /// The first entry of the rule that lists the account.
+    pub admitted_as: Option<Member>,
+    /// A stricter level for which the account has no factor yet.
+    pub upcoming_level: Option<UpcomingLevel>,
+}
+
 fn unreachable_upcoming_level(application: &Application, principal: &Principal) -> Option<UpcomingLevel> {
     application.upcoming_level.filter(|upcoming| principal.reachable_level < upcoming.level)
 }
@@ -228,6 +242,38 @@ impl Catalog {
             })
         };
         self.applications().filter_map(verdict).collect()
+    }
+
+    /// Explains the access of an account to every application, also to those without a start page.
+    pub fn explain_applications(&self, principal: &Principal, now: Timestamp) -> Vec<ApplicationAccess> {
+        self.applications().map(|application| self.explain_application(application, principal, now)).collect()
+    }
+
+    fn explain_application(
+        &self,
+        application: &Application,
+        principal: &Principal,
+        now: Timestamp,
+    ) -> ApplicationAccess {
+        let target = application.proxy().and_then(|proxy| {
+            let start = self.explain_start(application, principal, now).and_then(|(url, _)| url?.parse().ok());
+            start.or_else(|| proxy.urls().into_iter().next())
+        });
+        let verdict = match &target {
+            Some(target) => self.explain_url(principal, target, now),
+            None => principal.explain(&application.requirement, now),
+        };
+        let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.0.first().copied());
+        let requirement = at_target.unwrap_or(&application.requirement);
+        let rule = requirement.for_account(&principal.address, &principal.groups).unwrap_or(requirement);
+        ApplicationAccess {
+            id: application.id.clone(),
+            name: application.name.clone(),
+            level: rule.level,
+            admitted_as: rule.matches(&principal.address, &principal.groups).next().cloned(),
+            upcoming_level: unreachable_upcoming_level(application, principal).filter(|_| verdict.is_allowed()),
+            verdict,
+        }
     }
 
     /// Returns the applications that an account can open now, but not once their stricter level has started, each with

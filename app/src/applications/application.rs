@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::openid::OpenIdConnection;
 use super::proxy::ProxyConnection;
+use crate::audit::AuditedApplication;
 
 /// An application. `G` identifies a group: by name, and in the store by id. `C` is the connection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +69,11 @@ impl<G, C> Application<G, C> {
         self.name.to_lowercase()
     }
 
+    /// Returns what an audit event records of the application.
+    pub(crate) fn audited(&self) -> AuditedApplication {
+        AuditedApplication { id: Some(self.id.clone()), name: self.audit_name() }
+    }
+
     /// Makes the upcoming level the application's level, if it has started by `now`.
     pub(crate) fn start_upcoming_level(&mut self, now: Timestamp) {
         if let Some(upcoming) = self.upcoming_level.take_if(|upcoming| upcoming.from <= now) {
@@ -113,6 +119,14 @@ impl Application {
     pub fn is_client_id(text: &str) -> bool {
         (1..=64).contains(&text.len())
             && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
+    }
+
+    /// Returns the page at which people open the application. A native application and a wildcard host have none.
+    pub(crate) fn start_page(&self) -> Option<String> {
+        self.url.clone().or_else(|| match &self.connection {
+            Connection::OpenId(openid) => openid.origin(),
+            Connection::ReverseProxy(proxy) => proxy.urls().first().map(ToString::to_string),
+        })
     }
 
     pub(super) fn to_openid(&self) -> Option<OpenIdApplication> {

@@ -3,10 +3,12 @@
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
+use data_encoding::BASE64URL_NOPAD;
 use postern_core::model::Timestamp;
 use postern_core::model::typed_text::display_name;
 use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 use utoipa::ToSchema;
 
 use super::algorithm::Algorithm;
@@ -17,9 +19,9 @@ use super::scope::Scope;
 use crate::import::{non_blank, quoted};
 use crate::users::checked_name;
 
-const DEFAULT_LEVEL: u8 = 2;
+pub(crate) const DEFAULT_LEVEL: u8 = 2;
 const MAX_DESCRIPTION_CHARS: usize = 200;
-const MAX_MEMBERS: usize = 50;
+pub(crate) const MAX_MEMBERS: usize = 50;
 /// The maximum number of hosts, of URIs of each kind, and of the methods of a path rule.
 const MAX_ENTRIES: usize = 10;
 const MAX_PATH_RULES: usize = 20;
@@ -175,6 +177,11 @@ impl InvalidField {
 }
 
 impl ApplicationFields {
+    /// Returns a hash of the settings, by which a form says which ones it has shown.
+    pub fn version(&self) -> String {
+        BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(self).to_string())[..12])
+    }
+
     /// Returns a new application. `secret` is that of a confidential client.
     ///
     /// # Errors

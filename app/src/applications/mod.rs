@@ -29,13 +29,13 @@ mod scope;
 pub(crate) mod tables;
 mod warnings;
 
-pub use access::{AccessVerdict, ApplicationVerdict, Principal};
+pub use access::{AccessVerdict, ApplicationAccess, ApplicationVerdict, Principal};
 pub use algorithm::Algorithm;
 pub use application::{Application, Connection, OpenIdApplication, Source, UpcomingLevel};
 pub use catalog::{Catalog, HostProblem};
 pub use declarations::{Declarations, GateSettings, RemoteUser};
-pub(crate) use fields::checked_description;
 pub use fields::{ApplicationFields, InvalidField, PathRuleFields};
+pub(crate) use fields::{DEFAULT_LEVEL, MAX_MEMBERS, checked_description};
 pub use groups::Groups;
 pub use monitor::Monitor;
 pub use openid::OpenIdConnection;

@@ -17,7 +17,7 @@ use super::catalog::{Catalog, StoredRecords};
 use super::declarations::Declarations;
 use super::groups::Groups;
 use super::tables::{self, DeclaredApplication, DeclaredApplications};
-use crate::audit::{Action, Actor, AuditEvent, AuditLog};
+use crate::audit::{Action, Actor, AuditLog, AuditedApplication};
 use crate::backend::Backend;
 use crate::users::tables::DELETIONS_LIMITS;
 
@@ -182,9 +182,9 @@ impl Registry {
                     (Some(_), Some(new)) => (Action::ApplicationChanged, new.name.clone()),
                     (old, None) => (Action::ApplicationRemoved, old.map(|old| old.name).unwrap_or_default()),
                 };
-                audited.extend(declared.get(&id).map(|new| (id, new.clone())));
+                audited.extend(declared.get(&id).map(|new| (id.clone(), new.clone())));
                 let event = self.audit.event(action, Actor::SYSTEM, None).detail("configuration file");
-                self.audit.stage(&mut tx, AuditEvent { application: Some(name), ..event })?;
+                self.audit.stage(&mut tx, event.application(AuditedApplication { id: Some(id), name }))?;
             }
             tx.put(&key, &audited, None)?;
             tx.commit().await?;

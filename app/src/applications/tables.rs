@@ -24,6 +24,9 @@ pub struct RefusedRequest {
     pub error: String,
     /// The reason, in English.
     pub description: String,
+    /// The level that the account did not reach, if that is the reason.
+    #[serde(default)]
+    pub level: Option<u8>,
     /// What was refused, such as a path or a redirect URI. Anybody may have sent it.
     pub value: Option<String>,
 }

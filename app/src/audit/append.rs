@@ -176,6 +176,7 @@ fn log(addition: &Segment) {
             actor_token_id = event.actor.token.as_ref().map(|token| token.id.to_string()),
             subject_id = event.subject_id().map(String::from),
             application = event.application,
+            application_id = event.application_id,
             factor = event.factor.as_ref().map(FactorKind::as_str),
             session_level = event.level,
             network = event.network,

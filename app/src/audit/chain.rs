@@ -177,6 +177,11 @@ pub struct DailyCounts {
     pub failures: u64,
 }
 
+impl DailyCounts {
+    /// The actions that count as a sign-in.
+    pub const SIGN_IN_ACTIONS: [Action; 3] = [Action::SignedIn, Action::AccountCreated, Action::RecoveryLinkRedeemed];
+}
+
 /// The root of the log. Every commit that changes a chain is conditional on it.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Head {
@@ -240,10 +245,10 @@ impl Head {
     pub fn count(&mut self, event: &AuditEvent) {
         let day = self.days.entry(epoch_day(event.at)).or_default();
         let count = u64::from(event.count);
-        match event.action {
-            Action::SignedIn | Action::AccountCreated | Action::RecoveryLinkRedeemed => day.sign_ins += count,
-            Action::SignInFailed => day.failures += count,
-            _ => {}
+        if DailyCounts::SIGN_IN_ACTIONS.contains(&event.action) {
+            day.sign_ins += count;
+        } else if event.action == Action::SignInFailed {
+            day.failures += count;
         }
     }
 }

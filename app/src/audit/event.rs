@@ -22,6 +22,11 @@ pub(super) fn first_id_at(at: Timestamp) -> String {
     format!("{:012x}", at.as_millis().clamp(0, (1 << 48) - 1))
 }
 
+/// Returns the time with which the id of an event, or a cursor, begins.
+pub fn time_of_id(id: &str) -> Option<Timestamp> {
+    i64::from_str_radix(id.get(..12)?, 16).ok().map(Timestamp::from_millis)
+}
+
 macro_rules! actions {
     ($($variant:ident $name:literal,)*) => {
         /// What happened. The names are stored and exported, so they never change.
@@ -72,6 +77,7 @@ actions! {
     EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
     CommandRun "command.run",
+    TestEmailSent "email.test_sent",
     FactorAdded "factor.added",
     FactorAnomaly "factor.anomaly",
     FactorApproved "factor.approved",
@@ -90,6 +96,7 @@ actions! {
     HardwareTokenAssigned "hardware_token.assigned",
     HardwareTokenImported "hardware_token.imported",
     HardwareTokenWithdrawn "hardware_token.withdrawn",
+    HardwareTokenDeleted "hardware_token.deleted",
     InvitationRevoked "invitation.revoked",
     InvitationSent "invitation.sent",
     LogLevelChanged "log_level.changed",
@@ -102,6 +109,7 @@ actions! {
     RecoveryLinkIssued "recovery.link_issued",
     RecoveryLinkRedeemed "recovery.link_redeemed",
     RefreshTokenReused "refresh_token.reused",
+    ReminderSent "reminder.sent",
     RoleGranted "role.granted",
     RoleKeyConfirmed "role.key_confirmed",
     RoleRevoked "role.revoked",
@@ -177,6 +185,15 @@ impl Subject {
     }
 }
 
+/// The application that an event is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct AuditedApplication {
+    /// Stays the same when the application is renamed.
+    pub id: Option<String>,
+    /// The lower-case name, or the host if the application is in the rules file.
+    pub name: String,
+}
+
 /// How an actor was authenticated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum ActorKind {
@@ -249,6 +266,9 @@ pub struct AuditEvent {
     pub subject: Option<Subject>,
     /// The lower-case name of an application, or its host if it is in the rules file.
     pub application: Option<String>,
+    /// Events of version 0.1.0 have only the name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub application_id: Option<String>,
     pub factor: Option<FactorKind>,
     /// The level of the actor's session.
     pub level: Option<u8>,
@@ -266,6 +286,11 @@ impl AuditEvent {
     #[must_use]
     pub fn about(self, id: UserId, user: &User) -> Self {
         Self { subject: Subject::new(id, user), ..self }
+    }
+
+    #[must_use]
+    pub fn application(self, application: AuditedApplication) -> Self {
+        Self { application: Some(application.name), application_id: application.id, ..self }
     }
 
     #[must_use]
@@ -293,6 +318,7 @@ impl AuditEvent {
             actor: Actor::ANONYMOUS,
             subject: None,
             application: None,
+            application_id: None,
             factor: None,
             level: None,
             network: None,
@@ -328,7 +354,7 @@ pub struct AuditRecord {
     pub subject: Option<String>,
     /// The id of that account.
     pub subject_id: Option<String>,
-    /// The application that was opened.
+    /// The application that the event is about, by the name that it had then.
     pub application: Option<String>,
     /// The kind of factor that was used or changed.
     pub factor: Option<String>,
@@ -344,6 +370,8 @@ pub struct AuditRecord {
     pub detail: Option<String>,
     /// How many equal events within 10 minutes this one stands for.
     pub count: u32,
+    /// The id of the application, which stays the same when it is renamed.
+    pub application_id: Option<String>,
 }
 
 impl From<AuditEvent> for AuditRecord {
@@ -367,6 +395,7 @@ impl From<AuditEvent> for AuditRecord {
             address: event.address.map(|address| address.to_string()),
             detail: event.detail,
             count: event.count,
+            application_id: event.application_id,
         }
     }
 }

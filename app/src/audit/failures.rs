@@ -90,8 +90,9 @@ fn is_alike(a: &AuditEvent, b: &AuditEvent) -> bool {
 
 /// Removes everything that a stranger can vary.
 fn without_details(event: AuditEvent) -> AuditEvent {
+    let event = AuditEvent { application: None, application_id: None, ..event };
     let actor = if event.actor.id.is_some() { event.actor } else { Actor { name: None, ..event.actor } };
-    AuditEvent { actor, application: None, factor: None, network: None, request_id: None, detail: None, ..event }
+    AuditEvent { actor, factor: None, network: None, request_id: None, detail: None, ..event }
 }
 
 #[cfg(test)]

@@ -79,6 +79,7 @@ impl AuditLog {
             actor,
             subject: None,
             application: None,
+            application_id: None,
             factor: None,
             level: None,
             network: network.map(|network| network.to_string()),

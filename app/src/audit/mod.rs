@@ -9,7 +9,7 @@
 //! | `chain`, `tables` | the records and their keys |
 //! | `log`, `failures` | recording events, and summarising failures |
 //! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
-//! | `query`, `verify` | reading and checking |
+//! | `filter`, `query`, `verify` | selecting, reading and checking |
 //! | `backup` | keeping the chains whole in backups and restores |
 
 mod append;
@@ -17,6 +17,7 @@ mod backup;
 mod chain;
 mod event;
 mod failures;
+mod filter;
 mod log;
 mod packed;
 mod query;
@@ -28,9 +29,12 @@ pub use append::LOG_TARGET;
 pub(crate) use backup::{AuditSnapshot, merge_after_restore};
 pub use chain::DailyCounts;
 pub(crate) use chain::epoch_day;
-pub use event::{Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, Subject, with_request_id};
+pub use event::{
+    Action, Actor, ActorKind, ActorToken, AuditEvent, AuditRecord, AuditedApplication, Subject, time_of_id,
+    with_request_id,
+};
+pub use filter::{ApplicationFilter, AuditFilter, TextSearch};
 pub use log::AuditLog;
-pub use query::AuditFilter;
 pub use retention::{Limit, StoreMemory, Usage};
 pub(crate) use tables::{initial_key, is_audit_key};
 pub use verify::{ChainHead, Verification};

@@ -35,6 +35,32 @@ struct Fields {
     address: Option<EmailAddress>,
     detail: Option<String>,
     count: u32,
+    #[serde(default)]
+    application_id: Option<ApplicationId>,
+}
+
+/// The id of an application. Those that Postern chooses are hexadecimal, and take half the space as bytes.
+#[derive(Serialize, Deserialize)]
+enum ApplicationId {
+    #[serde(rename = "b")]
+    Bytes(ByteArray<16>),
+    #[serde(rename = "t")]
+    Text(String),
+}
+
+impl From<String> for ApplicationId {
+    fn from(id: String) -> Self {
+        decode_hex(&id).map_or(Self::Text(id), Self::Bytes)
+    }
+}
+
+impl From<ApplicationId> for String {
+    fn from(id: ApplicationId) -> Self {
+        match id {
+            ApplicationId::Bytes(bytes) => HEXLOWER.encode(&bytes.into_array()),
+            ApplicationId::Text(text) => text,
+        }
+    }
 }
 
 impl PackedEvent {
@@ -64,6 +90,7 @@ impl PackedEvent {
             address: event.address,
             detail: event.detail,
             count: event.count,
+            application_id: event.application_id.map(ApplicationId::from),
         };
         rmp_serde::to_vec(&fields).map(|bytes| Self(bytes.into())).map_err(|_| unsupported_format())
     }
@@ -89,6 +116,7 @@ impl PackedEvent {
             actor,
             subject,
             application: fields.application,
+            application_id: fields.application_id.map(String::from),
             factor: fields.factor,
             level: fields.level,
             network: fields.network,
@@ -135,6 +163,7 @@ mod tests {
             },
             subject: Some(Subject { id: [3; 16].into(), user_name: "bob".to_owned() }),
             application: Some("wiki".to_owned()),
+            application_id: Some("3f".repeat(16)),
             factor: Some(FactorKind::new("totp")),
             level: Some(2),
             network: Some("192.0.2.7".to_owned()),
@@ -146,7 +175,8 @@ mod tests {
         };
         let subject = Some(Subject { id: [1; 16].into(), user_name: "ada".to_owned() });
         let about_actor = AuditEvent { subject, ..full.clone() };
-        for event in [bare, full, about_actor] {
+        let declared = AuditEvent { application_id: Some("3F".repeat(16)), ..full.clone() };
+        for event in [bare, full, about_actor, declared] {
             assert_eq!(PackedEvent::new(event.clone()).expect("a valid event").unpack(), Some(event));
         }
     }

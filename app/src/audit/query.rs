@@ -4,16 +4,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_core::engine::{InternalError, Paged};
-use postern_core::model::{Timestamp, UserId};
+use postern_core::model::Timestamp;
 use postern_core::port::Order;
 
 use super::chain::{COUNTED_DAYS, Chain, DailyCounts, epoch_day};
 use super::event::{AuditEvent, first_id_at};
+use super::filter::AuditFilter;
 use super::log::AuditLog;
 use super::packed::PackedEvent;
 
 /// After this number of segments, a call returns what it has found, with a cursor.
 const MAX_SEGMENTS: usize = 512;
+
+/// The same for a search, which compares the texts of each event and has searched the list of people before.
+const MAX_SEARCHED_SEGMENTS: usize = 256;
 
 /// The maximum number of segments in one read. Reads of a chain start with one, and double.
 const MAX_SEGMENTS_PER_READ: usize = 32;
@@ -23,28 +27,6 @@ const MAX_PENDING: usize = 1_000;
 
 /// Sorts after every id.
 const AFTER_ALL_IDS: &str = "g";
-
-/// Selects events. All conditions must hold.
-#[derive(Clone, Debug, Default)]
-pub struct AuditFilter {
-    /// The actor or the subject.
-    pub account: Option<UserId>,
-    pub application: Option<String>,
-    /// The name of an action, or the part before its dot.
-    pub action: Option<String>,
-    /// The earliest time, inclusive.
-    pub since: Option<Timestamp>,
-    /// The latest time, exclusive.
-    pub until: Option<Timestamp>,
-}
-
-impl AuditFilter {
-    fn matches(&self, event: &AuditEvent) -> bool {
-        self.account.is_none_or(|id| [event.actor.id, event.subject_id()].contains(&Some(id)))
-            && (self.application.is_none() || self.application == event.application)
-            && self.action.as_deref().is_none_or(|action| event.action.is_selected_by(action))
-    }
-}
 
 /// The ids between two texts, both exclusive.
 #[derive(Clone)]
@@ -199,12 +181,13 @@ impl AuditLog {
         let head = self.head().await?;
         let chains = head.chains.iter().filter(|chain| !chain.is_empty());
         let mut readers: Vec<_> = chains.map(|chain| ChainReader::new(chain, &range)).collect();
+        let max_segments = if filter.search.is_some() { MAX_SEARCHED_SEGMENTS } else { MAX_SEGMENTS };
         let mut segments_read = 0;
         while let Some(reader) = furthest_behind(&mut readers, order) {
             // All chains were read up to here.
             let front = reader.unread.front(order);
             let is_certain = |id: &str| !precedes(order, front, id);
-            if segments_read >= MAX_SEGMENTS || found.keys().filter(|id| is_certain(id)).count() >= limit {
+            if segments_read >= max_segments || found.keys().filter(|id| is_certain(id)).count() >= limit {
                 found.retain(|id, _| is_certain(id));
                 next = Some(front.to_owned());
                 break;

@@ -76,13 +76,25 @@ impl Usage {
     /// Returns a sentence for operators if events are dropped for lack of space, or soon will be.
     pub fn warning(&self, memory: Option<StoreMemory>) -> Option<String> {
         let allowed = self.allowed_bytes(memory);
-        let setting = if allowed < self.max_bytes { "the maxmemory of Redis" } else { "audit.max_bytes" };
+        let setting = if self.is_limited_by_store(memory) { "the maxmemory of Redis" } else { "audit.max_bytes" };
         let sizes = [("events", self.bytes, allowed), ("account and operator changes", self.change_bytes, allowed / 2)];
         let (what, bytes, limit) =
             sizes.into_iter().find(|(_, bytes, max)| *bytes >= percent(*max, WARNING_PERCENT))?;
         Some(format!(
             "{what} take {bytes} of the {limit} bytes at which the oldest are dropped; export them, or raise {setting}"
         ))
+    }
+
+    /// Returns how close the log is to dropping events for lack of space, from 0 to 100.
+    pub fn percent_used(&self, memory: Option<StoreMemory>) -> u64 {
+        // Changes may take half of the space.
+        let bytes = self.bytes.max(2 * self.change_bytes);
+        (100 * bytes / self.allowed_bytes(memory).max(1)).min(100)
+    }
+
+    /// Returns whether the memory of the store leaves the log less space than `audit.max_bytes` does.
+    pub fn is_limited_by_store(&self, memory: Option<StoreMemory>) -> bool {
+        self.allowed_bytes(memory) < self.max_bytes
     }
 
     fn allowed_bytes(&self, memory: Option<StoreMemory>) -> u64 {
@@ -289,6 +301,14 @@ mod tests {
         assert_eq!(limit(300, 1_000), Limit { bytes: 250, is_store_full: true });
         assert_eq!(limit(300, 1_100), Limit { bytes: u64::MAX, is_store_full: true });
         assert_eq!(usage(900, 0).limit(None), Limit { bytes: 10_000, is_store_full: false });
+    }
+
+    #[test]
+    fn percentage_is_that_of_the_nearest_limit() {
+        assert_eq!(usage(3_000, 1_000).percent_used(None), 30);
+        assert_eq!(usage(4_000, 4_000).percent_used(None), 80);
+        assert_eq!(usage(350, 0).percent_used(Some(StoreMemory { used: 450, max: 1_000 })), 50);
+        assert_eq!(usage(12_000, 0).percent_used(None), 100);
     }
 
     #[test]

@@ -19,4 +19,4 @@ pub use queue::EmailQueue;
 pub(crate) use queue::Limit;
 pub(crate) use report_ticket::ReportTicket;
 pub use template::{CodeForm, Sender, test};
-pub(crate) use template::{Envelope, api_key, email_code, invitation};
+pub(crate) use template::{Envelope, api_key, email_code, invitation, reminder};

@@ -17,7 +17,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::address_of;
 use postern_core::metrics;
 use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
-use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
+use postern_core::port::{Count, Expect, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
@@ -31,6 +31,12 @@ const DIGEST_WINDOW: Window = Window { limit: 1, span: DIGEST_PERIOD };
 
 const DIGEST_PERIOD: Duration = Duration::from_mins(10);
 
+/// How exact the time of the last email is. This bounds the writes for it.
+const LAST_SENT_PRECISION: Duration = Duration::from_mins(1);
+
+/// How long that time is kept, which is too short to be backed up.
+const LAST_SENT_LIFETIME: Duration = Duration::from_hours(24);
+
 const HOUR: Duration = Duration::from_hours(1);
 const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
 const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
@@ -39,6 +45,9 @@ const LIMIT_PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 /// How many more codes a network may request for accounts and invited addresses, once it has reached its ordinary
 /// limit.
 const KNOWN_ADDRESSES_PER_NETWORK: Window = Window { limit: 1_000, span: HOUR };
+
+/// Limit on the invitations and reminders to one mailbox.
+const MASS_EMAILS_PER_MAILBOX: Window = Window { limit: 10, span: Duration::from_hours(24) };
 
 /// A rate limit's kind, counter key and window.
 pub(crate) type Limit = (SendLimit, Key, Window);
@@ -67,10 +76,10 @@ impl EmailQueue {
         Ok(())
     }
 
-    /// Queues an email with a change to identity data.
+    /// Queues an invitation or a reminder with a change to identity data. See also [`Self::count_mass_email`].
     pub(crate) fn stage(&self, tx: &mut Transaction<'_>, email: Email) -> Result<(), InternalError> {
         let expires_at = email.expires_at;
-        self.stage_job(tx, &EmailJob::Email(email), expires_at)
+        self.stage_job(tx, Lane::Mass, &EmailJob::Email(email), expires_at)
     }
 
     /// Queues a notification with the change that it describes.
@@ -87,7 +96,7 @@ impl EmailQueue {
             return Ok(());
         }
         let expires_at = notification.email.expires_at;
-        self.stage_job(tx, &EmailJob::Notification(notification), expires_at)
+        self.stage_job(tx, Lane::Bulk, &EmailJob::Notification(notification), expires_at)
     }
 
     async fn show_in_demo(&self, notification: Notification) -> Result<(), InternalError> {
@@ -97,8 +106,14 @@ impl EmailQueue {
         }
     }
 
-    fn stage_job(&self, tx: &mut Transaction<'_>, job: &EmailJob, expires_at: Timestamp) -> Result<(), InternalError> {
-        tx.enqueue(self.job(Lane::Bulk, job, tx.now, expires_at)?);
+    fn stage_job(
+        &self,
+        tx: &mut Transaction<'_>,
+        lane: Lane,
+        job: &EmailJob,
+        expires_at: Timestamp,
+    ) -> Result<(), InternalError> {
+        tx.enqueue(self.job(lane, job, tx.now, expires_at)?);
         let on_email_queued = Arc::clone(&self.on_email_queued);
         tx.after_commit(async move { on_email_queued() });
         Ok(())
@@ -253,9 +268,13 @@ impl EmailQueue {
     /// Counts an email against the per-device rate limit only. Known devices bypass the shared limits so that an
     /// attacker cannot lock the owner out by exhausting them.
     pub(crate) async fn count_device_send(&self, to: &EmailAddress, device: DeviceId, now: Timestamp) -> Result<()> {
+        self.count_against_limits(vec![self.device_limit(to, device)], now).await
+    }
+
+    /// Returns the rate limit of a browser that the recipient's account knows.
+    pub(crate) fn device_limit(&self, to: &EmailAddress, device: DeviceId) -> Limit {
         let key = tables::sends_from_device(&self.backend.lookup, to, device);
-        let limit = (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE);
-        self.count_against_limits(vec![limit], now).await
+        (SendLimit::AddressAndDevice, key, PER_ADDRESS_AND_DEVICE)
     }
 
     async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Result<()> {
@@ -288,24 +307,73 @@ impl EmailQueue {
         Some((tables::all_sends(), Window { limit, span: HOUR }))
     }
 
-    /// Returns when the global rate limit next allows a bulk email, or `None` if it does now. User-requested emails are
-    /// limited at request time instead.
-    ///
-    /// # Errors
-    ///
-    /// Fails if the store is unavailable.
-    pub async fn next_bulk_email_at(&self) -> Result<Option<Timestamp>, InternalError> {
-        let Some((key, window)) = self.global_limit() else { return Ok(None) };
+    /// Returns the global rate limit that applies when the emails of a lane are delivered. Urgent emails are limited at
+    /// request time instead. Mass emails have a separate counter, because an import could otherwise use up everybody's
+    /// codes and notifications.
+    fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
+        let (key, window) = self.global_limit()?;
+        match lane {
+            Lane::Bulk => Some((key, window)),
+            Lane::Mass => Some((tables::all_mass_emails(), window)),
+            Lane::Urgent | Lane::Logout | Lane::FollowUp => None,
+        }
+    }
+
+    /// Counts an invitation or a reminder against the limit of its recipient's mailbox.
+    pub(crate) async fn count_mass_email(&self, to: &EmailAddress) -> Result<Count, InternalError> {
+        let key = tables::mass_emails(&self.backend.lookup, to);
+        Ok(self.backend.store.count(&key, &MASS_EMAILS_PER_MAILBOX, self.backend.now()).await?)
+    }
+
+    /// Returns when a mailbox can get an invitation or a reminder beyond `planned` others, or `None` if it can now.
+    pub(crate) async fn next_mass_email_at(
+        &self,
+        to: &EmailAddress,
+        planned: u32,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        let key = tables::mass_emails(&self.backend.lookup, to);
+        let window = Window { limit: MASS_EMAILS_PER_MAILBOX.limit.saturating_sub(planned), ..MASS_EMAILS_PER_MAILBOX };
         Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
     }
 
-    /// Counts a bulk email that was sent.
+    /// Returns when the global rate limit next allows the delivery of an email of this lane, or `None` if it does now.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn count_bulk(&self) -> Result<(), InternalError> {
-        if let Some((key, window)) = self.global_limit() {
+    pub async fn next_delivery_at(&self, lane: Lane) -> Result<Option<Timestamp>, InternalError> {
+        let Some((key, window)) = self.delivery_limit(lane) else { return Ok(None) };
+        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+    }
+
+    /// Returns when the mail server last accepted an email, to the minute, if it did in the last 24 hours.
+    pub(crate) async fn last_sent_at(&self) -> Result<Option<Timestamp>, InternalError> {
+        let stored = self.backend.records.load(&tables::last_sent(), self.backend.now()).await;
+        Ok(InternalError::skip_unreadable(stored)?.map(|(at, _)| at))
+    }
+
+    /// Notes that the mail server has accepted an email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn record_sent(&self) -> Result<(), InternalError> {
+        let last_sent_at = self.last_sent_at().await?;
+        let now = self.backend.now();
+        if last_sent_at.is_none_or(|at| now < at || at + LAST_SENT_PRECISION <= now) {
+            let expires_at = Some(now + LAST_SENT_LIFETIME);
+            self.backend.records.write(&tables::last_sent(), Expect::Anything, &now, expires_at, now).await?;
+        }
+        Ok(())
+    }
+
+    /// Counts an email of this lane that was delivered.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn count_delivery(&self, lane: Lane) -> Result<(), InternalError> {
+        if let Some((key, window)) = self.delivery_limit(lane) {
             self.backend.store.count(&key, &window, self.backend.now()).await?;
         }
         Ok(())

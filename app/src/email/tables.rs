@@ -60,7 +60,17 @@ pub(super) fn sends_from_device(lookup: &LookupKey, to: &EmailAddress, device: D
     Key::new(lookup.name("address and device", &format!("{} {device}", to.without_subaddress())), "sends")
 }
 
-/// The window of all emails of the portal.
+/// The window of the invitations and reminders to a mailbox.
+pub(super) fn mass_emails(lookup: &LookupKey, to: &EmailAddress) -> Key {
+    Key::new(lookup.name("address", &to.without_subaddress()), "mass-emails")
+}
+
+/// When the mail server last accepted an email.
+pub(super) fn last_sent() -> RecordKey<Timestamp> {
+    RecordKey::new(SLOT, "email-sent")
+}
+
+/// The window of all emails of the portal, except invitations and reminders.
 pub(super) fn all_sends() -> Key {
     Key::new(SLOT, "sends")
 }
@@ -68,6 +78,11 @@ pub(super) fn all_sends() -> Key {
 /// The window of all requests that are served only for known addresses.
 pub(super) fn all_known_address_sends() -> Key {
     Key::new(SLOT, "known-address-sends")
+}
+
+/// The window of all invitations and reminders.
+pub(super) fn all_mass_emails() -> Key {
+    Key::new(SLOT, "mass-emails")
 }
 
 fn recipient(lookup: &LookupKey, to: &EmailAddress) -> String {

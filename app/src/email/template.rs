@@ -7,7 +7,7 @@ use askama::Template;
 use crate::branding::{Accent, Branding};
 use crate::i18n::{self, Message, time};
 use postern_core::factor::email_code::Purpose;
-use postern_core::model::{ApiKey, Email, EmailAddress, Language, Secret, SessionHandle, Timestamp};
+use postern_core::model::{ApiKey, Email, EmailAddress, EmailKind, Language, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
 /// The portal's name, origin and branding, shown in every email.
@@ -30,6 +30,7 @@ pub struct Envelope {
 /// The content of an email, from top to bottom.
 #[derive(Default)]
 pub(super) struct Content {
+    pub kind: EmailKind,
     pub subject: String,
     pub heading: String,
     pub text: String,
@@ -80,7 +81,8 @@ impl Content {
         let accent = branding.accent.unwrap_or(Accent::DEFAULT);
         let html = Html { email: self, sender, portal, logo, accent, subject: &subject, language: i18n::current() };
         let html = Secret::new(html.to_string());
-        Email { to, subject: Secret::new(subject), text, html, created_at, expires_at: created_at + ttl, requested_by }
+        let expires_at = created_at + ttl;
+        Email { kind: self.kind, to, subject: Secret::new(subject), text, html, created_at, expires_at, requested_by }
     }
 }
 
@@ -154,6 +156,7 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
     let Message { title: heading, text } = form.text();
     let minutes = envelope.ttl.as_secs().div_ceil(60);
     Content {
+        kind: EmailKind::Code,
         subject: t!("mail-code-subject", code = code),
         heading,
         text,
@@ -169,6 +172,7 @@ pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &s
 /// Renders the email with an API key. The email expires together with the key.
 pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
     Content {
+        kind: EmailKind::ApiKey,
         subject: t!("mail-api-key", "subject"),
         heading: t!("mail-api-key"),
         text: t!("mail-api-key", "text"),
@@ -188,6 +192,7 @@ pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Email {
 /// together with the invitation.
 pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, link: String, now: Timestamp) -> Email {
     Content {
+        kind: EmailKind::Invitation,
         subject: t!("mail-invitation", "subject"),
         heading: t!("mail-invitation", portal = from.portal),
         text: i18n::invitation(inviter, from.portal, &to),
@@ -201,6 +206,44 @@ pub fn invitation(from: Sender<'_>, to: EmailAddress, inviter: Option<&str>, lin
         ..Content::default()
     }
     .render(from, Envelope { to, created_at: now, ttl: INVITATION_LIFETIME, requested_by: None })
+}
+
+/// Renders the request to add a passkey, or else any second factor. `needed_by` is the name of the application that
+/// needs it and, unless it does already, from when.
+pub fn reminder(
+    from: Sender<'_>,
+    to: EmailAddress,
+    is_for_passkey: bool,
+    needed_by: Option<(&str, Option<Timestamp>)>,
+    now: Timestamp,
+) -> Email {
+    let (heading, path) = if is_for_passkey {
+        (t!("mail-reminder-passkey"), "/account/add/passkey")
+    } else {
+        (t!("mail-reminder-factor"), "/account/add")
+    };
+    let text = match (is_for_passkey, needed_by) {
+        (true, None) => t!("mail-reminder-passkey", "text"),
+        (true, Some((name, None))) => t!("mail-reminder-passkey", "needed", application = name),
+        (true, Some((name, Some(at)))) => {
+            t!("mail-reminder-passkey", "needed-from", application = name, date = time::day(at))
+        }
+        (false, None) => t!("mail-reminder-factor", "text"),
+        (false, Some((name, None))) => t!("mail-reminder-factor", "needed", application = name),
+        (false, Some((name, Some(at)))) => {
+            t!("mail-reminder-factor", "needed-from", application = name, date = time::day(at))
+        }
+    };
+    Content {
+        kind: EmailKind::Reminder,
+        subject: heading.clone(),
+        button: heading.clone(),
+        heading,
+        text,
+        link: Some(format!("{}{path}", from.origin)),
+        ..Content::default()
+    }
+    .render(from, Envelope { to, created_at: now, ttl: NOTIFICATION_LIFETIME, requested_by: None })
 }
 
 /// Renders the email announcing a restore from a backup taken at `as_of`.
@@ -221,6 +264,7 @@ pub fn restored(from: Sender<'_>, to: EmailAddress, as_of: Timestamp, now: Times
 /// Renders the delivery test email.
 pub fn test(from: Sender<'_>, to: EmailAddress, now: Timestamp) -> Email {
     Content {
+        kind: EmailKind::Test,
         subject: t!("mail-test", "subject"),
         heading: t!("mail-test"),
         text: t!("mail-test", "text"),

@@ -4,7 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use super::error::{AppPasswordRefusal, GateRefusal};
-use super::service::{Gate, GateRequest, Identity, audit_name, check_each, check_session, identity, principal_of};
+use super::service::{
+    Gate, GateRequest, Identity, audited_application, check_each, check_session, identity, principal_of,
+};
 use crate::applications::{Catalog, Groups, Principal};
 use crate::audit::{ActorKind, epoch_day};
 use crate::email::AccountChange;
@@ -164,10 +166,10 @@ impl Gate {
         {
             let admitted = self.admit_app_password(&catalog, request, &requirements, &state).await;
             let principal = admitted.map_err(|error| error.map_refusal(AppPasswordRefusal::Gate))?;
-            let application = &audit_name(&catalog, request.target);
+            let application = &audited_application(&catalog, request.target);
             let access = ApplicationAccess { application, by: ActorKind::AppPassword, level: state.level, network };
             // An app password has no session, so its first access of each day is audited.
-            let name = format!("{} {application}", epoch_day(state.now));
+            let name = format!("{} {}", epoch_day(state.now), application.name);
             let remember = |user: &mut User| {
                 let mut passwords = user.account.iter_mut().flat_map(|account| &mut account.app_passwords);
                 passwords.find(|password| password.id == value.id).is_some_and(|it| it.opened.insert(&name))

@@ -68,6 +68,7 @@ impl GateRefusal {
             account: state.and_then(SessionState::account).map(|account| account.user_name.to_string()),
             error: self.name().replace(' ', "_"),
             description,
+            level: if let Self::Session(Shortfall::Level(level)) = self { Some(level) } else { None },
             value: path.map(str::to_owned),
         }
     }

@@ -145,7 +145,7 @@ async fn step_up(
     };
     if !with.is_empty() {
         let form = RefusedForm::for_page(page.address.page(), vec![("host".into(), host.to_owned())]);
-        return Ok(Reply::redirect(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?));
+        return Ok(handle_refusal(request, form, Refusal::StepUp { with }.into()).await?);
     }
     if required_strength != FactorStrength::Key {
         return Ok(Reply::redirect(Page::AddFactor));

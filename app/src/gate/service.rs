@@ -11,8 +11,8 @@ use postern_core::rules::limits::CLOCK_SKEW;
 use super::error::{GateRefusal, PassState, Result, UseCaseError};
 use super::token_service::Tokens;
 use super::tokens::{Pass, PassCookie};
-use crate::applications::{Application, Catalog, Monitor, Principal, Registry, RemoteUser, Source};
-use crate::audit::ActorKind;
+use crate::applications::{Catalog, Monitor, Principal, Registry, RemoteUser, Source};
+use crate::audit::{ActorKind, AuditedApplication};
 use crate::backend::{Backend, Settings};
 use crate::users::{ApplicationAccess, SessionState, UserRepository, Users};
 
@@ -124,10 +124,11 @@ impl Gate {
         // A stolen gate cookie must not gain privileges from a later step-up.
         let level = state.level.min(pass.level);
         let principal = self.admit(&catalog, request, &requirements, &state, level, pass.issued_at).await?;
-        let application = &audit_name(&catalog, request.target);
+        let application = &audited_application(&catalog, request.target);
         let handle = state.session.handle;
         let access = ApplicationAccess { application, by: ActorKind::Session, level, network: request.network };
-        let remember = |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(application));
+        let remember =
+            |user: &mut User| user.opened_applications(handle).is_some_and(|it| it.insert(&application.name));
         self.users.record_access(&mut state, access, remember).await?;
         Ok(identity(&catalog, &state, level, principal))
     }
@@ -235,11 +236,13 @@ impl Gate {
     }
 }
 
-/// Returns the name under which the audit log lists a request. A wildcard of the rules file stands for many
-/// applications, so there it is the host.
-pub(super) fn audit_name(catalog: &Catalog, target: &Target) -> String {
-    let stored = catalog.application_at(target.host()).filter(|application| application.source == Source::Store);
-    stored.map_or_else(|| target.host().to_owned(), Application::audit_name)
+/// Returns the application under which the audit log lists a request. A wildcard of the rules file stands for many
+/// applications, so there the name is the host.
+pub(super) fn audited_application(catalog: &Catalog, target: &Target) -> AuditedApplication {
+    match catalog.application_at(target.host()) {
+        Some(stored) if stored.source == Source::Store => stored.audited(),
+        other => AuditedApplication { id: other.map(|it| it.id.clone()), name: target.host().to_owned() },
+    }
 }
 
 pub(super) fn identity(catalog: &Catalog, state: &SessionState, level: Level, principal: Principal) -> Identity {

@@ -12,6 +12,9 @@ use super::seed::TokenState;
 const OWNER: &str = "hardware-tokens";
 const INDEX: &str = "hardware-token";
 
+/// Takes the place of the serial number in the [`seed`] record of a token that was used and then deleted.
+pub(crate) const RETIRED_SEED: &str = "";
+
 /// A token in the inventory.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct InventoryRecord {

@@ -64,6 +64,16 @@ fn load(language: Language) -> FluentLanguageLoader {
     loader
 }
 
+/// Formats a number with the language's separator between thousands (Unicode CLDR).
+pub(crate) fn number(value: usize) -> String {
+    let separator = match current() {
+        Language::English => ',',
+        Language::German => '.',
+        Language::French => '\u{202f}',
+    };
+    if value < 1_000 { value.to_string() } else { format!("{}{separator}{:03}", number(value / 1_000), value % 1_000) }
+}
+
 /// Returns the name of a role.
 pub(crate) fn role(role: Role) -> String {
     match role {

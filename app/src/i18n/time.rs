@@ -71,6 +71,13 @@ pub fn day(at: Timestamp) -> String {
     date(at, |month| t!("date-month", month = month))
 }
 
+/// Formats a date of the recent past, as in `21 Sep`.
+pub fn day_without_year(at: Timestamp) -> String {
+    let Ok(date) = OffsetDateTime::from_unix_timestamp(at.unix_secs().cast_signed()) else { return at.rfc3339() };
+    let month = t!("date-month-short", month = u8::from(date.month()));
+    t!("date-without-year", day = date.day(), month = month)
+}
+
 /// Formats date and time, as in `21 Sep 2026, 14:13 UTC`, with no-break spaces.
 pub fn day_and_time(at: Timestamp) -> String {
     let day = date(at, |month| t!("date-month-short", month = month)).replace(' ', "\u{a0}");

@@ -20,7 +20,7 @@ use super::request::{AuthorizationRequest, Callback, Confirmation, Parameters};
 use super::tables;
 use super::token::{Token, TokenKind};
 use crate::applications::{OpenIdApplication, Principal, Scope};
-use crate::audit::{Action, AuditEvent};
+use crate::audit::Action;
 use crate::gate::{self, GateRefusal, PassState, check_session, principal_of};
 use crate::ui::PendingId;
 use crate::users::SessionState;
@@ -194,7 +194,7 @@ impl Provider {
             }
             if user.opened_applications(context.session.handle).is_some_and(|opened| opened.insert(&name)) {
                 let event = self.users.session_event(Action::ApplicationOpened, user, context);
-                effects.audit.push(AuditEvent { application: Some(name.clone()), ..event });
+                effects.audit.push(event.application(application.audited()));
             }
             Ok(())
         });

@@ -74,8 +74,8 @@ impl OAuthError {
     pub(super) async fn record(&self, monitor: &Monitor, client_id: &str, network: Network) {
         let Self { code, description, value } = self.clone();
         tracing::info!(target: "postern::oidc", client_id, error = code.name(), description, %network, "refused");
-        let refusal =
-            RefusedRequest { at: monitor.now(), account: None, error: code.name().to_owned(), description, value };
+        let error = code.name().to_owned();
+        let refusal = RefusedRequest { at: monitor.now(), account: None, error, description, level: None, value };
         monitor.record_refusal(client_id, refusal, network).await;
     }
 

@@ -22,7 +22,7 @@ use super::provider::Provider;
 use super::request::Parameters;
 use super::token::{Hash, Token, TokenKind};
 use crate::applications::{Groups, OpenIdApplication, Scope, Scopes};
-use crate::audit::{Action, Actor, AuditEvent};
+use crate::audit::{Action, Actor};
 use crate::users;
 
 /// The lengths of a PKCE verifier (RFC 7636 §4.1).
@@ -205,7 +205,7 @@ impl Provider {
                 Grants::put(&mut tx, token.user, &grant, Expect::Revision(revision))?;
                 if is_replay && kind == TokenKind::Refresh {
                     let event = self.audit.event(Action::RefreshTokenReused, Actor::ANONYMOUS, Some(client.network));
-                    let event = AuditEvent { application: Some(application.audit_name()), ..event };
+                    let event = event.application(application.audited());
                     self.audit.stage(&mut tx, event.about(token.user, &user))?;
                 }
                 if !tx.commit().await? {

@@ -83,8 +83,8 @@ async fn sign_out(
 ) -> UiResult {
     let was_signed_in = request.context.is_signed_in();
     let had_accounts = !request.context.browser.accounts.is_empty();
-    let application = logout.as_ref().map(|logout| logout.application.audit_name());
-    request.session.end_earlier_sign_ins(&request.context, application.as_deref()).await?;
+    let application = logout.as_ref().map(|logout| logout.application.audited());
+    request.session.end_earlier_sign_ins(&request.context, application.as_ref()).await?;
     if was_signed_in {
         request.sign_out().await?;
     }
@@ -167,8 +167,8 @@ impl Provider {
         let grants = self.hinted_grants(hint).await?;
         match grants.iter().find(|grant| grant.is_program) {
             Some(program) => {
-                let name = application.audit_name();
-                self.users.sign_out_without_session(hint.sub, program.device(), network, Some(&name)).await
+                let application = application.audited();
+                self.users.sign_out_without_session(hint.sub, program.device(), network, Some(&application)).await
             }
             None => self.grants.end(hint.sub, &grants).await,
         }

@@ -18,6 +18,7 @@ use super::accounts_cookie::AccountsCookie;
 use super::store::{EncryptedSessionStore, to_date};
 use super::submissions::{Submissions, Submitter};
 use super::{address_cookie, browser, cookies, tables};
+use crate::audit::AuditedApplication;
 use crate::backend::Backend;
 use crate::users::{SessionState, SignedIn, Users};
 
@@ -334,7 +335,7 @@ impl CurrentSession {
     pub(crate) async fn end_earlier_sign_ins(
         &self,
         context: &SessionContext,
-        application: Option<&str>,
+        application: Option<&AuditedApplication>,
     ) -> Result<(), InternalError> {
         let Sessions { users, accounts_cookie, .. } = &*self.0.sessions;
         if context.browser.accounts.is_empty() {

@@ -7,6 +7,7 @@ pub mod parse;
 mod schema;
 mod session;
 
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use postern_core::rules::features::Features;
@@ -27,6 +28,8 @@ crate::settings! {
     pub struct Settings {
         /// `scheme://host[:port]`, for links in emails.
         pub origin: String = computed(|_| "http://localhost:3000".to_owned()),
+        /// Where the server listens, for the proxy configuration that the console shows.
+        pub listen_address: SocketAddr = computed(|_| SocketAddr::from(([127, 0, 0, 1], 3000))),
         /// Whether emails go to the demo outbox instead of a mail server.
         pub is_demo: bool = computed(|_| false),
         /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.
@@ -65,7 +68,7 @@ crate::settings! {
         /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
         /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
-        /// before are exempt.
+        /// before are exempt. Invitations and reminders are counted apart.
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
     }

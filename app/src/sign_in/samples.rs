@@ -196,6 +196,7 @@ fn interrupted_form(path: &str) -> RefusedForm {
         has_submission_token: true,
         has_all_fields: true,
         page: Page::Account,
+        query: String::new(),
         echoed: vec![("factor".into(), "1".to_owned())],
         summary: Some(summary),
     }
@@ -206,7 +207,7 @@ fn step_ups(samples: &mut Samples) {
         samples.add(
             format!("step-up-{name}"),
             Page::Account,
-            || view! { <StepUpPage back=Page::Account step=step() /> },
+            || view! { <StepUpPage back=Page::Account.path() step=step() /> },
         );
     };
     let ask = |path, challenge| challenge_step(Some(&interrupted_form(path)), false, challenge);

@@ -11,7 +11,7 @@ use crate::users::records::{InvitationTicket, RecoveryTicket};
 use crate::users::{
     AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, NewAccountSession, Passed, RECOVER,
     Recipient, SessionState, SignInDevice, SignedIn, UserEdit, UserRepository, Users, VerificationRequest,
-    accept_invitation, address_factor, address_of, check_invitation_link, has_address, inviter_name, is_upheld,
+    accept_invitation, address_factor, address_of, check_invitation_link, has_address, inviter_address, is_upheld,
     log_result, restored_address, session_origin, tables,
 };
 use postern_core::assurance;
@@ -47,7 +47,7 @@ pub struct PendingSignInState {
 pub struct InvitationOffer {
     pub address: EmailAddress,
     pub display_name: Option<String>,
-    /// The inviter's name or address. `None` for the command line.
+    /// The inviter's address. `None` for the command line.
     pub inviter: Option<String>,
     pub expires_at: Timestamp,
     pub(crate) user: User,
@@ -439,7 +439,7 @@ impl SignIn {
         Ok(InvitationOffer {
             address: address_of(&user)?.ok_or(Refusal::LinkExpired)?,
             display_name: user.account.as_ref().and_then(|account| account.display_name.clone()),
-            inviter: inviter_name(&mut tx, invitation).await?,
+            inviter: inviter_address(&mut tx, invitation).await?,
             expires_at: invitation.expires_at,
             user,
         })

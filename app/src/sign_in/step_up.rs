@@ -41,8 +41,9 @@ async fn load_page() -> UiResult {
     }
     // An enrolment is cancelled to where it began.
     let origin = ReturnAddress::current().map(|address| address.page());
-    let mut pages = origin.into_iter().chain(form.as_ref().map(|form| form.page));
-    let back = pages.find(|page| !page.opens_application()).unwrap_or(Page::Account);
+    let origin = origin.filter(|page| !page.opens_application()).map(|page| page.to_string());
+    let form_page = form.as_ref().filter(|form| !form.page.opens_application()).map(RefusedForm::page_url);
+    let back = origin.or(form_page).unwrap_or_else(|| Page::Account.to_string());
     let step = match form {
         Some(form) if is_confirmed && sign_in.users.check_may_manage(&request.context, &state).is_ok() => {
             confirmed_step(form)
@@ -97,13 +98,13 @@ async fn resume(request: &RequestContext) -> Reply {
     }
     metrics::best_effort("intent", pending.delete(request).await);
     let outcome = if pending.form.is_page() { Outcome::SteppedUp } else { Outcome::SubmitAgain };
-    let RefusedForm { path, page, echoed, .. } = pending.form;
+    let RefusedForm { path, page, query, echoed, .. } = pending.form;
     if page.opens_application() {
         return continue_without_form();
     }
     let mut flash = FlashMessage::new(FlashContent::Done(outcome), echoed);
     flash.form = Some(path);
-    Reply::flash(flash, page)
+    Reply::flash(flash, page).with_query(&query)
 }
 
 fn continue_without_form() -> Reply {
@@ -114,12 +115,12 @@ fn continue_without_form() -> Reply {
 }
 
 #[component]
-pub fn StepUpPage(back: Page, step: AnyView) -> impl IntoView {
+pub fn StepUpPage(#[prop(into)] back: String, step: AnyView) -> impl IntoView {
     view! {
         <CardPage class="step-up">
             <Emblem icon=IconName::ShieldCheck />
             {step}
-            <p class="links"><a class=Kind::Quiet.class() href=back.path()>{t!("step-up-back")}</a></p>
+            <p class="links"><a class=Kind::Quiet.class() href=back>{t!("step-up-back")}</a></p>
         </CardPage>
     }
 }

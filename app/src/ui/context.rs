@@ -7,7 +7,7 @@ use http::request::Parts;
 use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
 use super::browser_nonce::NonceCookie;
-use super::components::{PageToken, ShowsCard, ShowsRefusal};
+use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::return_address::ReturnAddress;
@@ -157,7 +157,7 @@ impl RequestContext {
 pub(super) fn provide_request(site: &Site) {
     provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
-    provide_context(ShowsCard::default());
+    provide_context(ChosenFrame::default());
     provide_context(site.clone());
     if let Some(address) = with_context(|parts: &Parts| ReturnAddress::from_query(site, parts.uri.query()?)).flatten() {
         address.set_current();

@@ -7,7 +7,7 @@ use http::request::Parts;
 use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml, use_context, with_context};
 use leptos::tachys::html::InertElement;
 
-use super::components::{IconName, Link, ShowsCard, ShowsRefusal, initials};
+use super::components::{ChosenFrame, IconName, Link, PageFrame, ShowsRefusal, Sidebar, initials};
 use super::context::{RequestContext, provide_request};
 use super::path::{self, Page};
 use super::return_address::{FRAGMENT_SCRIPT, ReturnAddress, with_return_address};
@@ -57,6 +57,8 @@ enum Frame {
     Site,
     /// The top bar of somebody who is signed in.
     Employee,
+    /// The sidebar of the admin console.
+    Console,
 }
 
 impl Document<'_> {
@@ -69,12 +71,20 @@ impl Document<'_> {
     }
 
     fn frame(&self) -> Frame {
-        if use_context().is_some_and(|ShowsCard(flag)| flag.load(Ordering::Relaxed)) {
-            Frame::Card
-        } else if self.person.is_some() {
-            Frame::Employee
-        } else {
-            Frame::Site
+        let ChosenFrame(chosen) = use_context().unwrap_or_default();
+        match chosen.get() {
+            Some(PageFrame::Card) => Frame::Card,
+            Some(PageFrame::Console(_)) => Frame::Console,
+            None if self.person.is_some() => Frame::Employee,
+            None => Frame::Site,
+        }
+    }
+
+    fn sidebar() -> Option<Sidebar> {
+        let ChosenFrame(chosen) = use_context()?;
+        match chosen.get()? {
+            PageFrame::Console(sidebar) => Some(sidebar.clone()),
+            PageFrame::Card => None,
         }
     }
 
@@ -83,12 +93,19 @@ impl Document<'_> {
             Frame::Card => &self.assets.card_stylesheet,
             Frame::Site => &self.assets.site_stylesheet,
             Frame::Employee => &self.assets.employee_stylesheet,
+            Frame::Console => &self.assets.console_stylesheet,
         }
     }
 
     /// Returns the page to which the logo links.
     fn home(&self) -> Page {
-        if self.person.is_some() && !self.lists_tools_in_header { Page::Account } else { Page::Overview }
+        if self.frame() == Frame::Console {
+            Page::Admin
+        } else if self.person.is_some() && !self.lists_tools_in_header {
+            Page::Account
+        } else {
+            Page::Overview
+        }
     }
 
     fn full_title(&self) -> String {
@@ -117,7 +134,7 @@ impl Document<'_> {
                 link(t!("layout-activity"), Page::Activity),
             ],
             Frame::Site if self.lists_tools_in_header => self.tools.clone(),
-            Frame::Site | Frame::Card => Vec::new(),
+            Frame::Site | Frame::Card | Frame::Console => Vec::new(),
         };
         links.extend(self.console.map(|page| link(t!("layout-admin"), page)));
         links
@@ -148,9 +165,10 @@ pub(crate) fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -
     usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()
 }
 
-/// Renders a view without the markers that hydration needs between text nodes. Escaped text cannot contain them.
+/// Renders a view without the markers that hydration needs between text nodes and for empty views.
+/// Escaped text cannot contain them.
 pub(super) fn to_html(view: impl RenderHtml) -> String {
-    view.to_html().replace("<!>", "")
+    view.to_html().replace("<!>", "").replace("<!--<() />-->", "")
 }
 
 /// Renders a document without a session, outside of a page loader or server function.

@@ -174,7 +174,7 @@ const MAX_ECHOED_VALUES: usize = 16;
 const MAX_LIST_BYTES: usize = 4096;
 
 /// Caps the number and length of echoed fields, since clients can bypass the HTML limits.
-pub(super) fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
+pub(crate) fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
     echoed.truncate(MAX_ECHOED_VALUES);
     let mut list_bytes = 0;
     for (_, text) in &mut echoed {

@@ -10,8 +10,8 @@ use url::form_urlencoded::Serializer;
 
 use crate::api::header;
 
-/// The maximum number of fields in a form with a file.
-const MAX_FIELDS: usize = 16;
+/// The maximum number of fields in a form with a file. An import has one for each chosen group.
+const MAX_FIELDS: usize = 64;
 
 /// The largest form that is decoded for somebody without a role. Decoding can take ten times its size in memory.
 pub(super) const MAX_PUBLIC_BYTES: usize = 64 * 1024;

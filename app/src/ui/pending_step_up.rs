@@ -10,38 +10,40 @@ use super::context::RequestContext;
 use super::flash::{FlashContent, FlashMessage, FormRefusal};
 use super::path::Page;
 use super::refused_form::RefusedForm;
+use super::reply::Reply;
 
 const NOTE: &str = "step-up";
 
 /// How many forms of one session are kept side by side. Further ones share a note, and replace each other.
 const MAX_FORMS: u32 = 32;
 
-/// Returns the redirect target for a rejected form. Saves the form if step-up is required; otherwise sets an error
-/// flash message.
+/// Returns the redirect for a rejected form. Saves the form if step-up is required; otherwise sets an error flash
+/// message.
 pub(crate) async fn handle_refusal(
     request: &RequestContext,
     form: RefusedForm,
     refusal: FormRefusal,
-) -> Result<Page, InternalError> {
+) -> Result<Reply, InternalError> {
     let page = form.page;
+    let back = Reply::redirect(page).with_query(&form.query);
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
             PendingStepUp::begin(request, form, with).await?;
-            Ok(Page::StepUp)
+            Ok(Reply::redirect(Page::StepUp))
         }
         // The signed-in session has ended; the next request shows the signed-out page.
-        FormRefusal::Shared(Refusal::NoSession) if request.context.is_signed_in() => Ok(page),
+        FormRefusal::Shared(Refusal::NoSession) if request.context.is_signed_in() => Ok(back),
         // The user signed out in another tab, so this session is now anonymous.
         FormRefusal::Shared(Refusal::NoSession) => {
             let flash = FlashMessage::from(Refusal::NoSession);
             request.set_flash(Page::SignIn, &flash).await?;
-            Ok(Page::SignIn)
+            Ok(Reply::sign_in())
         }
         refusal => {
             let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.echoed);
             flash.form = Some(form.path);
             request.set_flash(page, &flash).await?;
-            Ok(page)
+            Ok(back)
         }
     }
 }

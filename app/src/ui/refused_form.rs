@@ -18,13 +18,17 @@ pub struct RefusedForm {
     /// Whether `echoed` holds every submitted field in full, so that the form can be resubmitted unchanged.
     pub has_all_fields: bool,
     pub page: Page,
+    /// The query string with which `page` shows what the form is about. Empty if it needs none.
+    #[serde(default)]
+    pub query: String,
     pub echoed: EchoedFields,
     /// What the form does. Without it, a step-up returns to `page` instead of offering to resubmit the form.
     pub summary: Option<ActionSummary>,
 }
 
 impl RefusedForm {
-    /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty.
+    /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty. The field `id`
+    /// names the object that `page` shows.
     pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
         let fields = || form_urlencoded::parse(body);
         let mut submitted = EchoedFields::new();
@@ -34,12 +38,15 @@ impl RefusedForm {
             submitted.extend(values.map(|value| (name.into(), value)));
         }
         let truncated = truncate_fields(submitted.clone());
+        let id = truncated.iter().filter(|(name, value)| name == "id" && !value.is_empty());
+        let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(id).finish();
         let has_only_echoed_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
         Self {
             path: path.to_owned(),
             has_submission_token: fields().any(|(name, _)| name == TOKEN_FIELD),
             has_all_fields: has_only_echoed_fields && truncated == submitted,
             page,
+            query,
             echoed: truncated,
             summary: None,
         }
@@ -47,7 +54,20 @@ impl RefusedForm {
 
     /// Stands in for a form when it is a page that needs the step-up.
     pub fn for_page(page: Page, echoed: EchoedFields) -> Self {
-        Self { path: page.to_string(), has_submission_token: false, has_all_fields: false, page, echoed, summary: None }
+        Self {
+            path: page.to_string(),
+            has_submission_token: false,
+            has_all_fields: false,
+            page,
+            query: String::new(),
+            echoed,
+            summary: None,
+        }
+    }
+
+    /// Returns the URL of the page that has the form.
+    pub fn page_url(&self) -> String {
+        self.page.with_query(&self.query)
     }
 
     /// Returns whether this [stands in for a page](Self::for_page).

@@ -121,11 +121,15 @@ impl Reply {
     }
 
     /// Adds the query parameter `id` to the target of a redirect.
-    pub fn for_id(mut self, id: &str) -> Self {
-        let query = url::form_urlencoded::Serializer::new(String::new()).append_pair("id", id).finish();
+    pub fn for_id(self, id: &str) -> Self {
+        self.with_query(&url::form_urlencoded::Serializer::new(String::new()).append_pair("id", id).finish())
+    }
+
+    /// Sets the query string of the target of a redirect. It must be encoded, and may be empty.
+    pub fn with_query(mut self, query: &str) -> Self {
         let Some(page) = self.target else { return self };
         self.response.headers_mut().remove(header::LOCATION);
-        self.header(header::LOCATION, with_return_address(&format!("{page}?{query}")))
+        self.header(header::LOCATION, with_return_address(&page.with_query(query)))
     }
 
     pub fn status(mut self, status: StatusCode) -> Self {

@@ -517,7 +517,7 @@ impl Endpoint<FormHandler> {
                 if matches!(refusal, FormRefusal::Shared(Refusal::StepUp { .. })) {
                     form.summary = self.summarize(&form).await?;
                 }
-                Ok(Reply::redirect(handle_refusal(&context, form, refusal).await?))
+                Ok(handle_refusal(&context, form, refusal).await?)
             }
             Ok(reply) if reply.target == Some(page) && reply.flash.is_none() => {
                 metrics::best_effort("message", context.clear_flash().await);

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use leptos::prelude::{IntoAny, Owner, provide_context};
 
-use super::components::{PageToken, ShowsCard, ShowsRefusal};
+use super::components::{ChosenFrame, PageToken, ShowsRefusal};
 use super::document::{Document, to_html, tools};
 use super::error_page::ErrorPage;
 use super::path::Page;
@@ -31,7 +31,7 @@ impl Samples {
         let html = Owner::default().with(|| {
             provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
             provide_context(ShowsRefusal::default());
-            provide_context(ShowsCard::default());
+            provide_context(ChosenFrame::default());
             let document = Document {
                 portal: "Postern",
                 origin: "http://localhost:3000",

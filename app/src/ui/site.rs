@@ -86,6 +86,7 @@ pub struct Assets {
     pub card_stylesheet: String,
     pub site_stylesheet: String,
     pub employee_stylesheet: String,
+    pub console_stylesheet: String,
     /// The stylesheet with the operator's accent colour.
     pub accent: Option<String>,
     /// The operator's logo.

@@ -52,15 +52,24 @@ impl Users {
         if !self.backend.settings.sign_up.allows(address) {
             return Err(Refusal::SignUpClosed.into());
         }
-        // A subaddress reaches the same mailbox.
-        if address.without_subaddress() != address.normalized()
-            && let Ok(mailbox) = address.without_subaddress().parse()
-            && self.repository.is_disabled(&mailbox, tx.now).await?
-        {
+        if self.is_subaddress_of_disabled_account(address).await? {
             return Err(Refusal::AccountDisabled.into());
         }
         let user_name = user_names::generate(&self.backend, tx, id, address, false).await?;
         Ok(Account::new(user_name, language, tx.now))
+    }
+
+    /// Returns whether an address such as `ada+x@example.org` reaches the mailbox of a disabled account.
+    pub(crate) async fn is_subaddress_of_disabled_account(
+        &self,
+        address: &EmailAddress,
+    ) -> Result<bool, InternalError> {
+        match address.without_subaddress().parse() {
+            Ok(mailbox) if address.without_subaddress() != address.normalized() => {
+                self.repository.is_disabled(&mailbox, self.backend.now()).await
+            }
+            _ => Ok(false),
+        }
     }
 
     /// Revokes an account's invitation, with the groups and the user name that it gave.
@@ -131,7 +140,18 @@ pub(crate) async fn check_invitation_link(
     Ok(invitation)
 }
 
-/// Returns the display name, or else the address, of whoever has issued an invitation. `None` for the command line.
+/// Returns the address of whoever has issued an invitation. `None` for the command line. The invited person is shown
+/// this, because a display name is free text and could pass for a message from the portal.
+pub(crate) async fn inviter_address(
+    tx: &mut Transaction<'_>,
+    invitation: PendingInvitation,
+) -> Result<Option<String>, InternalError> {
+    let Some(issuer) = invitation.issuer else { return Ok(None) };
+    let inviter = tx.get(&tables::user(issuer.account)).await?.unwrap_or_default();
+    Ok(address_of(&inviter)?.map(|address| address.to_string()))
+}
+
+/// Returns the inviter's display name, or else their address, for operators. `None` for the command line.
 pub(crate) async fn inviter_name(
     tx: &mut Transaction<'_>,
     invitation: PendingInvitation,

@@ -6,7 +6,7 @@ use postern_core::model::{
 };
 
 use super::service::Users;
-use crate::audit::{Action, Actor, AuditEvent};
+use crate::audit::{Action, Actor, AuditedApplication};
 
 /// How many sign-ins the accounts cookie lists.
 const MAX_SIGN_INS: usize = 8;
@@ -107,12 +107,15 @@ impl Users {
         id: UserId,
         device: DeviceHandle,
         network: Network,
-        application: Option<&str>,
+        application: Option<&AuditedApplication>,
     ) -> Result<(), InternalError> {
         let ended = self.update_account(id, |user, effects| {
             user.sign_out_device(device);
             let event = self.recorders.audit.event(Action::SignedOut, Actor::ANONYMOUS, Some(network)).about(id, user);
-            effects.audit.push(AuditEvent { application: application.map(str::to_owned), ..event });
+            effects.audit.push(match application {
+                Some(application) => event.application(application.clone()),
+                None => event,
+            });
             effects.log_external(EventKind::SignedOut, network.into())?;
             Ok(())
         });

@@ -7,6 +7,7 @@
 //! | `service`, `edit`, `effects` | changing a user in one commit, with its events and emails |
 //! | `unique`, `user_names`, `rebuild` | the addresses, keys and names that only one account can have |
 //! | `admission`, `sessions`, `devices`, `factors`, `verification`, `delivery` | the use cases that features share |
+//! | `last_email` | what became of the last email to each account |
 //! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
 //!
 //! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
@@ -20,6 +21,7 @@ mod devices;
 mod edit;
 mod effects;
 mod factors;
+mod last_email;
 mod people;
 mod rebuild;
 pub(crate) mod records;
@@ -35,14 +37,17 @@ mod verification;
 pub use activity::ActivityLog;
 pub(crate) use activity::{AuthEvent, log, log_result};
 pub use admission::Invitee;
-pub(crate) use admission::{INVITATION, accept_invitation, check_invitation_link, inviter_name, is_valid_invitation};
+pub(crate) use admission::{
+    INVITATION, accept_invitation, check_invitation_link, inviter_address, inviter_name, is_valid_invitation,
+};
 pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub(crate) use devices::SignInDevice;
 pub(crate) use edit::UserEdit;
 pub use factors::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
-pub(crate) use people::AccountFilter;
-pub use people::{AccountOrder, AccountStatus, Coverage, People};
+pub(crate) use last_email::stage_queued_email;
+pub(crate) use people::{AccountFilter, PeoplePage};
+pub use people::{AccountOrder, AccountSort, AccountStatus, Coverage, People, StatusCounts};
 pub(crate) use rebuild::last_written;
 pub use repository::UserRepository;
 pub(crate) use repository::{FoundAccount, is_upheld};

@@ -5,7 +5,9 @@
 //! marker. A reader loads all markers in one call, and then the buckets that have changed. Access is never decided from
 //! this list.
 
+use std::cmp::Ordering;
 use std::collections::HashMap;
+use std::fmt;
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
@@ -29,10 +31,13 @@ pub enum AccountStatus {
     NotEnrolled,
     Disabled,
     HasRole,
+    /// Invited, and the mail server has rejected the invitation.
+    Rejected,
 }
 
 impl AccountStatus {
-    pub const ALL: [Self; 5] = [Self::Invited, Self::Active, Self::NotEnrolled, Self::Disabled, Self::HasRole];
+    pub const ALL: [Self; 6] =
+        [Self::Invited, Self::Active, Self::NotEnrolled, Self::Disabled, Self::HasRole, Self::Rejected];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -41,6 +46,7 @@ impl AccountStatus {
             Self::NotEnrolled => "not-enrolled",
             Self::Disabled => "disabled",
             Self::HasRole => "has-role",
+            Self::Rejected => "rejected",
         }
     }
 
@@ -51,6 +57,7 @@ impl AccountStatus {
             Self::NotEnrolled => row.standing == Standing::NotEnrolled,
             Self::Disabled => row.standing == Standing::Disabled,
             Self::HasRole => row.has_role,
+            Self::Rejected => row.standing == Standing::Invited && row.is_rejected,
         }
     }
 }
@@ -65,13 +72,49 @@ pub enum AccountOrder {
     Address,
     /// By the day of the last sign-in, the latest first.
     LastSignIn,
+    /// Active accounts, then invited ones, then disabled ones.
+    Status,
+    /// Active accounts from the lowest level to the highest, then invited ones, then disabled ones.
+    Level,
+}
+
+/// An order, or its reverse.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AccountSort {
+    pub order: AccountOrder,
+    pub is_reversed: bool,
+}
+
+impl AccountSort {
+    /// Parses the name of an order. A `-` before it reverses the order.
+    pub fn parse(text: &str) -> Option<Self> {
+        let name = text.strip_prefix('-').unwrap_or(text);
+        let order = AccountOrder::ALL.into_iter().find(|order| order.name() == name)?;
+        Some(Self { order, is_reversed: name != text })
+    }
+
+    fn compare(self, a: &SortKey<'_>, b: &SortKey<'_>) -> Ordering {
+        if self.is_reversed { b.cmp(a) } else { a.cmp(b) }
+    }
+}
+
+impl From<AccountOrder> for AccountSort {
+    fn from(order: AccountOrder) -> Self {
+        Self { order, is_reversed: false }
+    }
+}
+
+impl fmt::Display for AccountSort {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", if self.is_reversed { "-" } else { "" }, self.order.name())
+    }
 }
 
 /// Rows are sorted by a number, then a text, then their id.
 type SortKey<'a> = (i64, &'a str, UserId);
 
 impl AccountOrder {
-    pub const ALL: [Self; 4] = [Self::Newest, Self::Name, Self::Address, Self::LastSignIn];
+    pub const ALL: [Self; 6] = [Self::Newest, Self::Name, Self::Address, Self::LastSignIn, Self::Status, Self::Level];
 
     pub const fn name(self) -> &'static str {
         match self {
@@ -79,6 +122,8 @@ impl AccountOrder {
             Self::Name => "name",
             Self::Address => "address",
             Self::LastSignIn => "last-sign-in",
+            Self::Status => "status",
+            Self::Level => "level",
         }
     }
 
@@ -86,11 +131,24 @@ impl AccountOrder {
         let name = row.display_name.as_ref().unwrap_or(&row.user_name);
         match self {
             Self::Newest => (-row.created_at.as_millis(), "", id),
-            Self::Name => (0, name, id),
             Self::Address => (0, &row.address, id),
             Self::LastSignIn if row.standing == Standing::Invited => (i64::MAX, name, id),
             Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
+            Self::Status | Self::Level if row.standing == Standing::Disabled => (i64::MAX, name, id),
+            Self::Status | Self::Level if row.standing == Standing::Invited => (i64::MAX - 1, name, id),
+            Self::Name | Self::Status => (0, name, id),
+            Self::Level => (level(row).map_or(0, i64::from), name, id),
         }
+    }
+}
+
+/// Returns the level that an active account can reach, 1 to 3.
+const fn level(row: &PersonRow) -> Option<u8> {
+    match row.standing {
+        Standing::NotEnrolled => Some(1),
+        Standing::WithCode => Some(2),
+        Standing::WithKey => Some(3),
+        Standing::Invited | Standing::Disabled => None,
     }
 }
 
@@ -101,6 +159,8 @@ pub(crate) struct AccountFilter {
     pub search: Option<String>,
     pub group: Option<GroupId>,
     pub status: Option<AccountStatus>,
+    /// Selects the active accounts whose best factor gives this level.
+    pub level: Option<u8>,
     /// Whether to select only accounts with an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
 }
@@ -119,9 +179,8 @@ impl Search {
         Self { id: text.trim().parse().ok(), words: text.split_whitespace().map(prepare).collect() }
     }
 
-    fn matches(&self, id: UserId, row: &PersonRow) -> bool {
-        let texts = || row.display_name.iter().chain([&row.user_name, &row.address]).chain(&row.addresses);
-        self.id == Some(id) || self.words.iter().all(|word| texts().any(|text| text.contains(word.as_str())))
+    fn matches(&self, id: UserId, entry: &Entry) -> bool {
+        self.id == Some(id) || self.words.iter().all(|word| entry.searchable.contains(word.as_str()))
     }
 }
 
@@ -132,24 +191,74 @@ pub(crate) struct PeoplePage {
     pub next: Option<String>,
     /// How many accounts match, on all pages.
     pub total: usize,
+    /// How many of them are on earlier pages.
+    pub offset: usize,
+    pub counts: StatusCounts,
 }
 
-/// How many accounts there are, and how well they are protected. Invited people are not counted.
+/// How many accounts a filter would select with each status, or without one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StatusCounts {
+    pub all: usize,
+    /// In the order of [`AccountStatus::ALL`].
+    pub by_status: [usize; AccountStatus::ALL.len()],
+}
+
+impl StatusCounts {
+    pub fn of(&self, status: AccountStatus) -> usize {
+        let mut counts = AccountStatus::ALL.into_iter().zip(self.by_status);
+        counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
+    }
+
+    fn add(&mut self, row: &PersonRow) {
+        self.all += 1;
+        for (count, status) in self.by_status.iter_mut().zip(AccountStatus::ALL) {
+            *count += usize::from(status.applies_to(row));
+        }
+    }
+}
+
+/// How many accounts there are, and how well they are protected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Coverage {
     /// Enabled accounts with an approved security key.
-    pub with_key: u64,
+    pub with_key: usize,
     /// Other enabled accounts with a second factor.
-    pub with_code: u64,
-    pub not_enrolled: u64,
-    pub disabled: u64,
+    pub with_code: usize,
+    pub not_enrolled: usize,
+    /// Enabled accounts that have never signed in. The other numbers leave them out.
+    pub invited: usize,
+    pub disabled: usize,
+}
+
+impl Coverage {
+    /// Returns the number of enabled accounts that have signed in.
+    pub const fn active(self) -> usize {
+        self.with_key + self.with_code + self.not_enrolled
+    }
 }
 
 #[derive(Default)]
 struct Bucket {
     /// The revision of the marker that was read before the rows.
     marker: Option<Revision>,
-    rows: HashMap<UserId, (Revision, PersonRow)>,
+    rows: HashMap<UserId, Entry>,
+}
+
+struct Entry {
+    revision: Revision,
+    row: PersonRow,
+    /// The names and addresses, one on each line. One text is faster to search than several.
+    searchable: Box<str>,
+}
+
+impl Entry {
+    fn new(revision: Revision, row: PersonRow) -> Self {
+        let others = row.addresses.iter().filter(|address| **address != row.address);
+        let texts = row.display_name.iter().chain([&row.user_name, &row.address]).chain(others);
+        let searchable = texts.map(String::as_str).collect::<Vec<_>>().join("\n").into();
+        Self { revision, row, searchable }
+    }
 }
 
 /// Lists, searches and counts accounts. Clones share their copy of the rows, which is loaded on first use.
@@ -174,37 +283,64 @@ impl People {
     pub(crate) async fn page(
         &self,
         filter: &AccountFilter,
-        order: AccountOrder,
+        sort: AccountSort,
+        after: Option<PeopleCursor>,
+        limit: usize,
+    ) -> Result<PeoplePage, InternalError> {
+        self.page_where(filter, |_| true, sort, after, limit).await
+    }
+
+    /// Like [`Self::page`], with a further condition.
+    pub(crate) async fn page_where(
+        &self,
+        filter: &AccountFilter,
+        condition: impl Fn(&PersonRow) -> bool,
+        sort: AccountSort,
         after: Option<PeopleCursor>,
         limit: usize,
     ) -> Result<PeoplePage, InternalError> {
         let buckets = self.refresh().await?;
         let search = Search::new(filter.search.as_deref().unwrap_or_default());
-        let matching = rows(&buckets).filter(|(id, row)| {
-            filter.status.is_none_or(|status| status.applies_to(row))
+        let matching = entries(&buckets).filter(|(id, entry)| {
+            let row = &entry.row;
+            (filter.level.is_none() || filter.level == level(row))
                 && filter.group.as_ref().is_none_or(|group| row.groups.contains(group))
                 && (row.has_invitation || !filter.has_invitation)
-                && search.matches(*id, row)
+                && search.matches(*id, entry)
+                && condition(row)
         });
-        let mut keys: Vec<SortKey<'_>> = matching.map(|(id, row)| order.key(id, row)).collect();
+        let mut counts = StatusCounts::default();
+        let mut keys = Vec::new();
+        for (id, Entry { row, .. }) in matching {
+            counts.add(row);
+            if filter.status.is_none_or(|status| status.applies_to(row)) {
+                keys.push(sort.order.key(id, row));
+            }
+        }
         let total = keys.len();
         if let Some(after) = &after {
-            keys.retain(|key| *key > (after.number, after.text.as_str(), after.id));
+            keys.retain(|key| sort.compare(key, &(after.number, after.text.as_str(), after.id)).is_gt());
         }
+        let offset = total - keys.len();
         let has_more = keys.len() > limit;
         if has_more {
-            keys.select_nth_unstable(limit);
+            keys.select_nth_unstable_by(limit, |a, b| sort.compare(a, b));
             keys.truncate(limit);
         }
-        keys.sort_unstable();
+        keys.sort_unstable_by(|a, b| sort.compare(a, b));
         let next = keys.last().filter(|_| has_more).map(|key| self.seal_cursor(*key)).transpose()?;
-        Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total })
+        Ok(PeoplePage { ids: keys.into_iter().map(|(.., id)| id).collect(), next, total, offset, counts })
     }
 
     /// A cursor is encrypted because it can hold a name or an address, and URLs end up in logs.
     fn seal_cursor(&self, (number, text, id): SortKey<'_>) -> Result<String, InternalError> {
         let cursor = PeopleCursor { number, text: text.to_owned(), id };
         Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&tables::people_cursor(), &cursor)?))
+    }
+
+    /// Returns the number of accounts, including invited and disabled ones.
+    pub(crate) async fn total(&self) -> Result<usize, InternalError> {
+        Ok(self.refresh().await?.iter().map(|bucket| bucket.rows.len()).sum())
     }
 
     /// Counts the accounts.
@@ -219,7 +355,7 @@ impl People {
                 Standing::WithCode => coverage.with_code += 1,
                 Standing::NotEnrolled => coverage.not_enrolled += 1,
                 Standing::Disabled => coverage.disabled += 1,
-                Standing::Invited => {}
+                Standing::Invited => coverage.invited += 1,
             }
         }
         Ok(coverage)
@@ -274,19 +410,26 @@ impl People {
         let mut known = std::mem::take(&mut bucket.rows);
         for (position, record) in records {
             let Ok(id) = position.parse() else { continue };
-            let row = match known.remove(&id) {
-                Some((revision, row)) if revision == record.revision => Ok(row),
-                _ => self.backend.records.open(&tables::person(id), &record.value),
+            let entry = match known.remove(&id) {
+                Some(entry) if entry.revision == record.revision => Ok(entry),
+                _ => {
+                    let row = self.backend.records.open(&tables::person(id), &record.value);
+                    row.map(|row| Entry::new(record.revision, row))
+                }
             };
-            let row = InternalError::skip_unreadable(row.map(Some))?;
-            bucket.rows.extend(row.map(|row| (id, (record.revision, row))));
+            let entry = InternalError::skip_unreadable(entry.map(Some))?;
+            bucket.rows.extend(entry.map(|entry| (id, entry)));
         }
         Ok(())
     }
 }
 
+fn entries(buckets: &[Bucket]) -> impl Iterator<Item = (UserId, &Entry)> {
+    buckets.iter().flat_map(|bucket| &bucket.rows).map(|(id, entry)| (*id, entry))
+}
+
 fn rows(buckets: &[Bucket]) -> impl Iterator<Item = (UserId, &PersonRow)> {
-    buckets.iter().flat_map(|bucket| &bucket.rows).map(|(id, (_, row))| (*id, row))
+    entries(buckets).map(|(id, entry)| (id, &entry.row))
 }
 
 /// Replaces an account's row, or with `None` removes it.

@@ -6,8 +6,8 @@ use postern_core::assurance;
 use postern_core::factor::email_code::address_of;
 use postern_core::factor::has_second_factor;
 use postern_core::model::{
-    ChangeNumber, DeviceHandle, EmailAddress, FactorId, FactorStrength, GrantId, GroupId, RecoveryLink, SessionHandle,
-    Timestamp, User, UserId,
+    ChangeNumber, DeviceHandle, EmailAddress, EmailKind, FactorId, FactorStrength, GrantId, GroupId, RecoveryLink,
+    SessionHandle, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
@@ -53,6 +53,9 @@ pub(crate) struct PersonRow {
     pub has_role: bool,
     /// Whether the account has an invitation that was neither accepted nor revoked.
     pub has_invitation: bool,
+    /// Whether the mail server has rejected that invitation.
+    #[serde(default)]
+    pub is_rejected: bool,
     /// The accounts that have issued and resent that invitation.
     pub invited_by: Vec<UserId>,
     pub created_at: Timestamp,
@@ -77,6 +80,7 @@ impl PersonRow {
             standing: standing(user),
             has_role: account.role.is_some(),
             has_invitation: invitation.is_some(),
+            is_rejected: invitation.is_some_and(|invitation| invitation.is_rejected),
             invited_by: invitation
                 .iter()
                 .flat_map(|it| [it.issuer, it.resent_by])
@@ -94,12 +98,23 @@ fn standing(user: &User) -> Standing {
         Standing::Disabled
     } else if user.is_invited() {
         Standing::Invited
-    } else if !assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() {
-        Standing::WithKey
-    } else if has_second_factor(user) {
-        Standing::WithCode
     } else {
-        Standing::NotEnrolled
+        match strongest_factor(user) {
+            FactorStrength::Key => Standing::WithKey,
+            FactorStrength::Code => Standing::WithCode,
+            FactorStrength::Mail => Standing::NotEnrolled,
+        }
+    }
+}
+
+/// Returns the strength of the best factor that the account can use.
+pub(crate) fn strongest_factor(user: &User) -> FactorStrength {
+    if !assurance::kinds_with_strength(user, FactorStrength::Key).is_empty() {
+        FactorStrength::Key
+    } else if has_second_factor(user) {
+        FactorStrength::Code
+    } else {
+        FactorStrength::Mail
     }
 }
 
@@ -109,6 +124,31 @@ pub(crate) struct PeopleCursor {
     pub number: i64,
     pub text: String,
     pub id: UserId,
+}
+
+/// An email to an account, without its content, and what became of it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct EmailRecord {
+    pub to: EmailAddress,
+    pub kind: EmailKind,
+    pub created_at: Timestamp,
+    /// When the email is dropped if it is still waiting.
+    pub expires_at: Timestamp,
+    pub outcome: EmailOutcome,
+    /// When it first had this outcome.
+    pub at: Timestamp,
+    /// Whether this is a rejected invitation, and the mail server has accepted another email since.
+    #[serde(default)]
+    pub is_outdated: bool,
+}
+
+/// The texts are the mail server's reply, or why there was none.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum EmailOutcome {
+    Sent,
+    /// Has no text before the first attempt.
+    Waiting(Option<String>),
+    Rejected(String),
 }
 
 /// A job for what a change to an account means for the records of other features.

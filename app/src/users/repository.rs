@@ -25,7 +25,7 @@ pub(crate) struct FoundAccount {
 /// Loads users, and finds accounts by their unique keys. Clones share a cache of decrypted accounts.
 #[derive(Clone)]
 pub struct UserRepository {
-    backend: Arc<Backend>,
+    pub(super) backend: Arc<Backend>,
     cache: Arc<RecordCache<User>>,
 }
 

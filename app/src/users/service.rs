@@ -176,6 +176,7 @@ impl Users {
         tx.append(LogEntry { log: tables::deletions(), value: id.to_string().into_bytes(), capacity, expires_at });
         effects.stage(tx)?;
         self.purge(tx, id);
+        tx.delete(&tables::last_email(id));
         self.purge_sessions_after(tx, user.sessions.iter().map(|session| session.handle).collect());
         Ok(())
     }

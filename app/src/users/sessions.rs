@@ -10,7 +10,7 @@ use super::repository::FoundAccount;
 use super::service::Users;
 use super::state::{SessionState, has_address, is_superseded};
 use super::tables;
-use crate::audit::{Action, Actor, ActorKind, AuditEvent};
+use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditedApplication};
 use crate::email::AccountChange;
 use crate::email::DemoOutbox;
 use postern_core::assurance::level;
@@ -91,7 +91,7 @@ pub struct SignedIn {
 /// An access to an application, for the audit log.
 #[derive(Clone, Copy)]
 pub(crate) struct ApplicationAccess<'a> {
-    pub application: &'a str,
+    pub application: &'a AuditedApplication,
     pub by: ActorKind,
     pub level: Level,
     pub network: Network,
@@ -118,9 +118,8 @@ impl Users {
                 let actor = Actor::account(access.by, id, &edit.user);
                 let event = self.recorders.audit.event(Action::ApplicationOpened, actor, Some(access.network));
                 edit.effects.audit.push(AuditEvent {
-                    application: Some(access.application.to_owned()),
                     level: Some(access.level.number()),
-                    ..event.about(id, &edit.user)
+                    ..event.about(id, &edit.user).application(access.application.clone())
                 });
                 self.save_without_refusal(&mut tx, edit).await?;
                 if tx.commit().await? {
@@ -156,6 +155,14 @@ impl Users {
             return Err(Refusal::TooManySessions { until }.into());
         }
         Ok(self.visitor_session(now))
+    }
+
+    /// Returns when a network that is over its limit may begin the next session.
+    pub(crate) async fn new_sessions_limited_until(
+        &self,
+        network: Network,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        self.backend.network_limited_until(network, "beginnings", &SESSION_RATE_LIMIT, self.backend.now()).await
     }
 
     /// Returns an anonymous session that no rate limit has counted.

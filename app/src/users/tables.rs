@@ -11,7 +11,8 @@ use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
 use postern_core::seal::LookupKey;
 
 use super::records::{
-    AddressEntry, CredentialEntry, FollowUp, GrantIndex, InvitationTicket, PeopleCursor, PersonRow, RecoveryTicket,
+    AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, PeopleCursor, PersonRow,
+    RecoveryTicket,
 };
 
 /// The name of user records.
@@ -49,6 +50,11 @@ pub fn user(id: UserId) -> RecordKey<User> {
 /// The list of an account's OpenID Connect grants. The follow-up of the account's deletion removes it.
 pub(crate) fn grant_index(id: UserId) -> RecordKey<GrantIndex> {
     RecordKey::new(slot(id), GRANT_INDEX)
+}
+
+/// The last email to an account.
+pub(super) fn last_email(id: UserId) -> RecordKey<EmailRecord> {
+    RecordKey::new(slot(id), "last-email")
 }
 
 /// The attempt counter of a kind of factor.

@@ -69,6 +69,7 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
         Type it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: \
         without the code, nobody gets in.\n";
     let email = |code: &str| Email {
+        kind: postern_core::model::EmailKind::Code,
         to: "ada@example.org".parse().expect("valid address"),
         subject: format!("{code} is your code").into(),
         text: TEXT.to_owned().into(),

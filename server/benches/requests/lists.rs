@@ -1,4 +1,4 @@
-//! What lists, searches and audit queries cost with few and with many accounts and events.
+//! What lists, searches, audit queries and console pages cost with few and with many accounts and events.
 
 use std::ops::RangeInclusive;
 use std::time::Instant;
@@ -12,6 +12,7 @@ use postern_core::model::UserId;
 use postern_core::port::Entropy;
 use testkit::operator::{ADA, Postern};
 
+use crate::console;
 use crate::scale::{account_values, copy_account, dataset_bytes};
 
 /// The command-line argument that selects these benchmarks.
@@ -29,14 +30,17 @@ pub async fn measure() {
         "| Store | Accounts | Events | Size | Page of accounts | Search | Sorted substring search | Page of events | One person's events | Export | Memory growth |"
     );
     println!("|---|---|---|---|---|---|---|---|---|---|---|");
+    let mut page_rows = Vec::new();
     for postern in [Postern::redis(), Postern::embedded().await] {
-        let postern = postern.with_account().await;
+        let mut postern = postern.with_account().await;
         let (services, store) = postern.services().await;
-        let admin = &services.admin;
         let template = account_values(&*store).await;
         let mut present = (1, 0);
-        let person: UserId = admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
+        let person: UserId = services.admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
+        drop((services, store));
         for (accounts, events) in SIZES {
+            let (services, store) = postern.services().await;
+            let admin = &services.admin;
             copy_account(&*store, &template, accounts - present.0).await;
             services.maintenance.rebuild().await.expect("a store");
             add_events(&services, person, events - present.1).await;
@@ -84,8 +88,17 @@ pub async fn measure() {
                 "| {kind} | {accounts} | {events} | {} MiB | {times} | {export:.1} s | {growth} MiB |",
                 bytes >> 20
             );
+
+            // Only one process at a time can open the embedded store.
+            drop((services, store));
+            let times = console::measure(&mut postern, &format!("admin-{accounts}@example.org"), person).await;
+            let times: Vec<_> = times.iter().map(|time| format!("{time:.1} ms")).collect();
+            page_rows.push(format!("| {kind} | {accounts} | {events} | {} |", times.join(" | ")));
         }
     }
+    println!("\nCPU time for each request of a console page:\n");
+    println!("| Store | Accounts | Events | {} |", console::PAGES.join(" | "));
+    println!("|---|---|---|{}\n{}", "---|".repeat(console::PAGES.len()), page_rows.join("\n"));
 }
 
 async fn add_events(services: &Services, person: UserId, count: usize) {

@@ -4,6 +4,7 @@
 //! Server, Redis and load generator share the machine, so throughput depends on all three. CPU time is per process.
 
 mod benchmarks;
+mod console;
 mod floor;
 mod gate;
 mod growth;

@@ -7,6 +7,7 @@ use clap::Args;
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
 use postern_app::admin::ApplicationView;
+use postern_app::admin::status_api::BackupStatus;
 use postern_app::applications::{Catalog, Source, Warning};
 use postern_app::maintenance::seal_canary;
 use postern_core::model::{Network, Timestamp};
@@ -215,7 +216,8 @@ fn check_backups(config: &Config) -> Finding {
         return (Advice, format!("none in {dir} yet; the portal makes the first at startup"));
     };
     let text = format!("the latest in {dir} is {} h old", age.as_secs() / 3_600);
-    if age <= 2 * settings.interval { (Good, text) } else { (Problem, text + "; search the log for \"backup failed\"") }
+    let status = BackupStatus { interval: settings.interval, age: Some(age) };
+    if status.is_overdue() { (Problem, text + "; search the log for \"backup failed\"") } else { (Good, text) }
 }
 
 async fn check_clock(server: &str) -> Finding {

@@ -51,6 +51,14 @@ impl MailHealth {
         }
     }
 
+    /// Records a successful probe, unless only a delivery can show that mail works again.
+    pub(super) fn record_probe_success(&self, now: Timestamp) {
+        let awaits_delivery = self.lock().awaited_recovery == Some(Recovery::Delivery);
+        if !awaits_delivery {
+            self.record_success(now);
+        }
+    }
+
     /// Returns whether delivery is down and a successful probe would mark it as up.
     pub(super) fn needs_probe(&self) -> bool {
         self.lock().awaited_recovery == Some(Recovery::Probe)

@@ -13,10 +13,12 @@ use std::time::Duration;
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use metrics::{Counter, counter};
-use postern_app::email::EmailQueue;
+use postern_app::Services;
+use postern_app::admin::status_api::MailServer;
 use postern_core::engine::InternalError;
+use postern_core::metrics::best_effort;
 use postern_core::model::{Email, Timestamp};
-use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Store, StoreError};
+use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Mailer, Store, StoreError};
 use sha2::{Digest, Sha256};
 use tokio::sync::Notify;
 use tokio::task::JoinSet;
@@ -40,6 +42,9 @@ pub trait EmailSource: Send + Sync + 'static {
 
     /// Called after each delivery.
     async fn on_sent(&self, job: &LeasedJob);
+
+    /// Called after each attempt, once the queue has been updated.
+    async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
 }
 
 /// Error returned by [`EmailSource::open`].
@@ -62,12 +67,11 @@ impl From<InternalError> for OpenEmailError {
 }
 
 #[async_trait]
-impl EmailSource for EmailQueue {
+impl EmailSource for Arc<Services> {
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
-        let email = self.open_job(job).await?;
+        let email = self.emails.open_job(job).await?;
         if email.is_some()
-            && job.id.lane == Lane::Bulk
-            && let Some(until) = self.next_bulk_email_at().await?
+            && let Some(until) = self.emails.next_delivery_at(job.id.lane).await?
         {
             return Err(OpenEmailError::RateLimited(until));
         }
@@ -75,10 +79,15 @@ impl EmailSource for EmailQueue {
     }
 
     async fn on_sent(&self, job: &LeasedJob) {
-        if job.id.lane == Lane::Bulk
-            && let Err(error) = self.count_bulk().await
-        {
+        if let Err(error) = self.emails.count_delivery(job.id.lane).await {
             tracing::warn!(%error, "failed to count a delivered email");
+        }
+    }
+
+    async fn on_attempted(&self, email: &Email, result: Result<(), &DeliveryError>) {
+        best_effort("last email", self.users.record_delivery(email, result).await);
+        if result.is_ok() {
+            best_effort("last email", self.emails.record_sent().await);
         }
     }
 }
@@ -104,6 +113,8 @@ pub struct QueueOptions {
     pub grace: Duration,
     /// How often an unavailable mail server is checked while no email is being delivered.
     pub probe_interval: Duration,
+    /// The same for a server that counts as working, which is also checked at the start. `None` disables both.
+    pub idle_probe_interval: Option<Duration>,
 }
 
 impl Default for QueueOptions {
@@ -118,6 +129,7 @@ impl Default for QueueOptions {
             ack_timeout: Duration::from_secs(30),
             grace: Duration::from_secs(10),
             probe_interval: Duration::from_secs(15),
+            idle_probe_interval: Some(Duration::from_mins(1)),
         }
     }
 }
@@ -127,7 +139,7 @@ impl QueueOptions {
     fn retry_after(&self, job: &LeasedJob) -> Duration {
         let max = match job.id.lane {
             Lane::Urgent => self.max_backoff,
-            Lane::Bulk | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
+            Lane::Bulk | Lane::Mass | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
         };
         let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
         self.initial_backoff.saturating_mul(factor).min(max)
@@ -202,13 +214,18 @@ impl Queue {
         self.health.clone()
     }
 
+    /// Returns the mail server in use, if there is one.
+    pub fn server(&self) -> Option<MailServer> {
+        self.transport.server()
+    }
+
     /// Delivers emails until `shutdown`, then leases no more and waits a limited time for deliveries in progress.
     /// Unfinished emails are sent again after their leases have expired.
     pub async fn run(self, shutdown: CancellationToken) {
         let mut deliveries = Deliveries::default();
         let mut limit = ConcurrencyLimit::new();
         let mut store_is_up = true;
-        let mut last_attempt = Instant::now();
+        let mut last_attempt = None;
         loop {
             match self.start_due_deliveries(&mut deliveries, &limit).await {
                 Ok(()) => store_is_up = true,
@@ -218,10 +235,11 @@ impl Queue {
                 }
                 Err(_) => {}
             }
+            if deliveries.is_empty() && self.is_probe_due(last_attempt) {
+                deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
+            }
             if !deliveries.is_empty() {
-                last_attempt = Instant::now();
-            } else if self.health.needs_probe() && last_attempt.elapsed() >= self.options.probe_interval {
-                deliveries.bulk.spawn(self.clone().probe());
+                last_attempt = Some(Instant::now());
             }
             self.transport.close_idle_connections();
             let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
@@ -252,7 +270,7 @@ impl Queue {
             if let Some(job) = self.lease(Lane::Urgent).await? {
                 deliveries.urgent.spawn(self.clone().process(job));
             } else if deliveries.bulk.len() < limit.bulk()
-                && let Some(job) = self.lease(Lane::Bulk).await?
+                && let Some(job) = self.lease_bulk().await?
             {
                 deliveries.bulk.spawn(self.clone().process(job));
             } else {
@@ -262,6 +280,14 @@ impl Queue {
         Ok(())
     }
 
+    /// Leases a notification, or else an invitation or a reminder.
+    async fn lease_bulk(&self) -> Result<Option<LeasedJob>, StoreError> {
+        match self.lease(Lane::Bulk).await? {
+            Some(job) => Ok(Some(job)),
+            None => self.lease(Lane::Mass).await,
+        }
+    }
+
     async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreError> {
         let now = self.clock.now();
         self.store.lease(lane, now + self.options.lease, now).await
@@ -269,7 +295,7 @@ impl Queue {
 
     async fn process(self, job: LeasedJob) -> Feedback {
         match self.source.open(&job).await {
-            Ok(Some(email)) => return self.deliver(&job, &email).await,
+            Ok(Some(email)) => return self.attempt(&job, &email).await,
             Ok(None) => self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
                 tracing::warn!(%error, "cannot decrypt a queued email; will retry");
@@ -289,7 +315,7 @@ impl Queue {
         Feedback::None
     }
 
-    async fn deliver(&self, job: &LeasedJob, email: &Email) -> Feedback {
+    async fn attempt(&self, job: &LeasedJob, email: &Email) -> Feedback {
         let expires_at = email.expires_at.min(job.expires_at);
         if expires_at <= self.clock.now() {
             tracing::warn!(to = ?email.to, "an email expired before it was sent");
@@ -300,9 +326,9 @@ impl Queue {
         let result = self.with_lease_renewal(job, self.transport.deliver(email, &message_id(job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
-        match result {
+        self.update_health(&result, now);
+        let feedback = match &result {
             Ok(()) => {
-                self.health.record_success(now);
                 result_counter("delivered").increment(1);
                 self.source.on_sent(job).await;
                 tracing::info!(to = ?email.to, attempts = job.lease_count, "email delivered");
@@ -316,19 +342,27 @@ impl Queue {
                 Feedback::None
             }
             Err(DeliveryError::RecipientDeferred(error)) => {
-                self.retry_later(job, email, expires_at, &error, now).await;
+                self.retry_later(job, email, expires_at, error, now).await;
                 Feedback::None
             }
-            Err(DeliveryError::Transient(error)) => {
-                self.health.record_failure(now, error.clone(), Recovery::Probe);
-                self.retry_later(job, email, expires_at, &error, now).await;
+            Err(DeliveryError::Transient(error) | DeliveryError::SenderRefused(error)) => {
+                self.retry_later(job, email, expires_at, error, now).await;
                 Feedback::Objected
             }
+        };
+        self.source.on_attempted(email, result.as_ref().copied()).await;
+        feedback
+    }
+
+    fn update_health(&self, result: &Result<(), DeliveryError>, now: Timestamp) {
+        match result {
+            Ok(()) => self.health.record_success(now),
+            Err(DeliveryError::Transient(error)) => self.health.record_failure(now, error.clone(), Recovery::Probe),
             Err(DeliveryError::SenderRefused(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Delivery);
-                self.retry_later(job, email, expires_at, &error, now).await;
-                Feedback::Objected
             }
+            // These concern one email.
+            Err(DeliveryError::Permanent(_) | DeliveryError::RecipientDeferred(_)) => {}
         }
     }
 
@@ -376,12 +410,36 @@ impl Queue {
         }
     }
 
-    async fn probe(self) -> Feedback {
-        match self.transport.probe().await {
-            Ok(()) => self.health.record_success(self.clock.now()),
+    /// `last_attempt` is when a delivery or a probe was last in progress.
+    fn is_probe_due(&self, last_attempt: Option<Instant>) -> bool {
+        let interval = if self.health.is_up() {
+            self.options.idle_probe_interval
+        } else {
+            self.health.needs_probe().then_some(self.options.probe_interval)
+        };
+        interval.is_some_and(|interval| last_attempt.is_none_or(|at| at.elapsed() >= interval))
+    }
+
+    async fn probe(self, shutdown: CancellationToken) -> Feedback {
+        let result = tokio::select! {
+            result = self.transport.probe() => result,
+            () = shutdown.cancelled() => return Feedback::None,
+        };
+        match result {
+            Ok(()) => self.health.record_probe_success(self.clock.now()),
             Err(error) => self.health.record_failure(self.clock.now(), error.to_string(), Recovery::Probe),
         }
         Feedback::None
+    }
+}
+
+/// Delivers an email at once, without queueing or retrying it. The result counts for the health of the mail server.
+#[async_trait]
+impl Mailer for Queue {
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
+        let result = self.transport.deliver(email, id).await;
+        self.update_health(&result, self.clock.now());
+        result
     }
 }
 

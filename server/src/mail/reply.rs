@@ -28,6 +28,8 @@ pub(super) enum Step {
 pub(super) enum Failure {
     /// The step that failed, and its error.
     Smtp(Step, Error),
+    /// A reply to `RCPT TO` that blames the sender, from a server that accepts another recipient.
+    OneRecipient(Error),
     /// The server does not match the settings. The text says what to change.
     Setup(String),
 }
@@ -38,25 +40,43 @@ impl From<(Step, Error)> for Failure {
     }
 }
 
-/// Converts an SMTP error to a [`DeliveryError`]. `server` is used as the message prefix.
+/// Converts an SMTP error to a [`DeliveryError`]. `server` is the prefix of messages that concern the server.
 pub(super) fn delivery_error(failure: Failure, server: &str) -> DeliveryError {
-    let (step, error) = match failure {
-        Failure::Smtp(step, error) => (step, error),
+    let (scope, error) = match failure {
+        Failure::Smtp(step, error) => (scope_of(step, &error), error),
+        Failure::OneRecipient(error) => (Scope::Recipient, error),
         Failure::Setup(reason) => return DeliveryError::Transient(format!("{server}: {reason}")),
     };
-    // The source has the text without lettre's generic prefix.
-    let detail = error.source().map(|source| tls_error::describe(source, "smtp").unwrap_or_else(|| source.to_string()));
+    let detail = detail_of(&error);
     let Some(code) = error.status() else {
-        return DeliveryError::Transient(format!("{server}: {}", detail.unwrap_or_else(|| error.to_string())));
+        let detail = detail.unwrap_or_else(|| error.to_string());
+        // The error for a malformed reply quotes it.
+        let detail = if error.is_response() { format!("invalid reply ({})", redact(&detail)) } else { detail };
+        return DeliveryError::Transient(format!("{server}: {detail}"));
     };
-    let reply = detail.unwrap_or_default();
-    let message = format!("{server} replied {code} {}", redact(&reply));
-    match classify(step, &code.to_string(), &reply) {
+    let redacted = format!("{code} {}", redact(&detail.unwrap_or_default()));
+    let message = format!("{server} replied {redacted}");
+    match scope {
         Scope::Server => DeliveryError::Transient(message),
         Scope::Sender => DeliveryError::SenderRefused(format!("{message} (check mail.from and the credentials)")),
-        Scope::Recipient => DeliveryError::RecipientDeferred(message),
-        Scope::Email => DeliveryError::Permanent(message),
+        Scope::Recipient => DeliveryError::RecipientDeferred(redacted),
+        Scope::Email => DeliveryError::Permanent(redacted),
     }
+}
+
+/// Returns whether a reply to `RCPT TO` reads as a refusal of this portal, such as "Relay access denied".
+pub(super) fn blames_sender(error: &Error) -> bool {
+    scope_of(Step::Recipient, error) == Scope::Sender
+}
+
+/// Returns the text of an error without lettre's generic prefix.
+fn detail_of(error: &Error) -> Option<String> {
+    error.source().map(|source| tls_error::describe(source, "smtp").unwrap_or_else(|| source.to_string()))
+}
+
+fn scope_of(step: Step, error: &Error) -> Scope {
+    let Some(code) = error.status() else { return Scope::Server };
+    classify(step, &code.to_string(), &detail_of(error).unwrap_or_default())
 }
 
 /// The scope of an SMTP error reply.
@@ -100,7 +120,9 @@ fn is_sender_error(subject: u16, detail: u16, reply: &str) -> bool {
         7 => matches!(detail, 8 | 9 | 20..=27 | 57 | 60 | 64),
         _ => false,
     };
-    let reply = reply.to_ascii_lowercase();
+    // Replies quote the recipient, which anybody can choose.
+    let words: Vec<_> = reply.split_whitespace().filter(|word| !word.contains('@')).collect();
+    let reply = words.join(" ").to_ascii_lowercase();
     let phrases = [
         "sender",
         "send as",
@@ -121,7 +143,7 @@ fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
     Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
 }
 
-/// Returns the part of a reply that may be logged. Replies quote addresses and may quote more, so only plain words and
+/// Returns the part of a reply that may be logged and shown. Replies quote addresses and may quote more, so only plain words and
 /// an enhanced status code (RFC 3463) are kept.
 fn redact(reply: &str) -> String {
     let is_safe_to_log = |word: &&str| {
@@ -186,6 +208,7 @@ mod tests {
             (Step::Recipient, "451", "try later", Scope::Recipient),
             (Step::Recipient, "421", "too many connections", Scope::Server),
             (Step::Recipient, "550", "5.1.1 no such user", Scope::Email),
+            (Step::Recipient, "550", "5.1.1 <sender@example.org>: no such user", Scope::Email),
             (Step::Recipient, "554", "5.7.1 Relay access denied", Scope::Sender),
             (Step::Recipient, "521", "5.3.2 takes no mail", Scope::Server),
             (Step::Content, "550", "5.7.60 not allowed to send as", Scope::Sender),

@@ -14,6 +14,7 @@ use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use lettre::{Address, Message};
+use postern_app::admin::status_api::MailServer;
 use postern_app::email::{self, Sender};
 use postern_app::i18n;
 use postern_core::model::{Email, EmailAddress, Language, Timestamp};
@@ -21,7 +22,7 @@ use postern_core::port::{DeliveryError, Entropy, Mailer};
 use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;
-use super::reply::{Failure, Step, delivery_error};
+use super::reply::{Failure, Step, blames_sender, delivery_error};
 use super::tls::Tls;
 use super::transport::Transport;
 use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
@@ -30,6 +31,8 @@ use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout for sending one email, including acquiring a connection.
 const SEND_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long a probe waits for the reply to `QUIT`.
+const QUIT_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A pool of connections to an SMTP server. It has no more connections than there have been parallel deliveries.
 pub struct Smtp {
@@ -39,6 +42,8 @@ pub struct Smtp {
     idle_timeout: Duration,
     /// Unused connections with the time of their last use, oldest first.
     idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
+    /// The recipient of the last accepted email. Until there is one, the sender.
+    known_recipient: Mutex<Address>,
 }
 
 impl Smtp {
@@ -56,6 +61,7 @@ impl Smtp {
             timeout: SEND_TIMEOUT,
             idle_timeout: IDLE_TIMEOUT,
             idle: Mutex::default(),
+            known_recipient: Mutex::new(settings.from.email.clone()),
         })
     }
 
@@ -90,12 +96,33 @@ impl Smtp {
     /// Sends one email. After an error the connection is dropped without `QUIT`, to which the server may not reply.
     async fn send(&self, OutgoingMessage { to, data }: &OutgoingMessage) -> Result<(), Failure> {
         let mut connection = self.begin_transaction(!data.is_ascii()).await?;
-        connection.command(Rcpt::new(to.clone(), vec![])).await.map_err(|error| (Step::Recipient, error))?;
+        if let Err(error) = connection.command(Rcpt::new(to.clone(), vec![])).await {
+            return Err(self.attribute_refusal(&mut connection, error).await);
+        }
         connection.command(Data).await.map_err(|error| (Step::Content, error))?;
         // lettre's `message` writes the last line separately. Nagle's algorithm holds that back until the server has
         // acknowledged the rest, which a delayed ACK postpones by 40 ms.
         connection.command(data).await.map_err(|error| (Step::Content, error))?;
         self.idle().push((connection, Instant::now()));
+        self.known_recipient().clone_from(to);
+        Ok(())
+    }
+
+    /// Finds out whether a refused `RCPT TO` concerns all emails, by naming a known recipient. Nothing is sent to it.
+    /// A server may relay to some domains only, and anybody can request a code for another.
+    async fn attribute_refusal(&self, connection: &mut AsyncSmtpConnection, error: Error) -> Failure {
+        let known = self.known_recipient().clone();
+        if blames_sender(&error) && connection.command(Rcpt::new(known, vec![])).await.is_ok() {
+            Failure::OneRecipient(error)
+        } else {
+            Failure::Smtp(Step::Recipient, error)
+        }
+    }
+
+    /// Begins a transaction and quits, because servers log a dropped connection as a fault.
+    async fn check_sender(&self) -> Result<(), Failure> {
+        let mut connection = self.begin_transaction(false).await?;
+        let _ = timeout(QUIT_TIMEOUT, connection.quit()).await;
         Ok(())
     }
 
@@ -145,6 +172,10 @@ impl Smtp {
     fn idle(&self) -> MutexGuard<'_, Vec<(AsyncSmtpConnection, Instant)>> {
         self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
+
+    fn known_recipient(&self) -> MutexGuard<'_, Address> {
+        self.known_recipient.lock().unwrap_or_else(PoisonError::into_inner)
+    }
 }
 
 #[async_trait]
@@ -159,11 +190,16 @@ impl Mailer for Smtp {
 #[async_trait]
 impl Transport for Smtp {
     async fn probe(&self) -> Result<(), DeliveryError> {
-        self.run(async { self.begin_transaction(false).await.map(drop) }).await
+        self.run(Box::pin(self.check_sender())).await
     }
 
     fn close_idle_connections(&self) {
         self.idle().retain(|(_, last_used)| last_used.elapsed() < self.idle_timeout);
+    }
+
+    fn server(&self) -> Option<MailServer> {
+        let SmtpSettings { server, from, .. } = &self.settings;
+        Some(MailServer { address: format!("{}:{}", server.host, server.port), sender: from.to_string() })
     }
 }
 

@@ -4,6 +4,7 @@ use std::io::{self, Write as _};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use async_trait::async_trait;
+use postern_app::admin::status_api::MailServer;
 use postern_app::email::DemoOutbox;
 use postern_core::model::Email;
 use postern_core::port::{DeliveryError, Mailer};
@@ -22,6 +23,11 @@ pub trait Transport: Mailer {
 
     /// Closes the connections that have not been used for a while. The queue worker calls this regularly.
     fn close_idle_connections(&self) {}
+
+    /// Returns the mail server, if there is one.
+    fn server(&self) -> Option<MailServer> {
+        None
+    }
 }
 
 /// Demo transport that shows each email at `/outbox` to the session that requested it.
@@ -94,5 +100,9 @@ impl Transport for ReloadableTransport {
 
     fn close_idle_connections(&self) {
         self.current().close_idle_connections();
+    }
+
+    fn server(&self) -> Option<MailServer> {
+        self.current().server()
     }
 }

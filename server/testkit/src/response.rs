@@ -126,9 +126,20 @@ impl TestResponse {
     /// Returns the default field values of the form that posts to `action`.
     #[track_caller]
     pub fn form(&self, action: &str) -> Vec<(String, String)> {
+        self.fields(&form_selector(action))
+    }
+
+    /// Like [`form`](Self::form), for a form with the method `GET`.
+    #[track_caller]
+    pub fn get_form(&self, action: &str) -> Vec<(String, String)> {
+        self.fields(&format!("form[method='get'][action='{action}']"))
+    }
+
+    #[track_caller]
+    fn fields(&self, selector: &str) -> Vec<(String, String)> {
         let html = self.html();
-        let form = html.select(&select(&form_selector(action))).next();
-        let form = form.unwrap_or_else(|| panic!("no form posts to {action}: {}", self.text()));
+        let form = html.select(&select(selector)).next();
+        let form = form.unwrap_or_else(|| panic!("no form matches {selector}: {}", self.text()));
         form.select(&select("[name]")).filter_map(field).collect()
     }
 }

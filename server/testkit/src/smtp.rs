@@ -40,6 +40,8 @@ pub enum SmtpBehavior {
     LimitsConnections(usize),
     /// Rejects `RCPT TO` with this reply code.
     RejectsRecipient(u16),
+    /// Denies relaying to recipients whose address does not end with this text.
+    RelaysOnlyTo(&'static str),
     /// Rejects `MAIL FROM` with this reply.
     RejectsSender(u16, &'static str),
     /// Rejects the message after `DATA` with this reply.
@@ -375,6 +377,9 @@ impl Handler for SmtpHandler {
     fn rcpt(&mut self, to: &str) -> Response {
         match self.shared.behavior() {
             SmtpBehavior::RejectsRecipient(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
+            SmtpBehavior::RelaysOnlyTo(suffix) if !to.ends_with(suffix) => {
+                Response::custom(550, "5.7.1 Relay access denied".to_owned())
+            }
             _ => response::OK,
         }
     }

@@ -132,6 +132,11 @@ impl<'a> Transaction<'a> {
         Ok(true)
     }
 
+    /// Returns whether an earlier commit has met a conflict.
+    pub const fn is_retry(&self) -> bool {
+        self.conflicts > 0
+    }
+
     fn change_of(&mut self, key: &Key) -> &mut RecordChange {
         let changes = &mut self.commit.records;
         match changes.iter().position(|change| change.key == *key) {

@@ -113,6 +113,9 @@ pub struct PendingInvitation {
     /// The random bytes in the link that was emailed last. Without them, only an email code accepts the invitation.
     #[serde(default)]
     pub link_nonce: Option<[u8; 16]>,
+    /// Whether the mail server has rejected that email.
+    #[serde(default)]
+    pub is_rejected: bool,
 }
 
 impl PendingInvitation {
@@ -239,6 +242,11 @@ impl Account {
     /// Forgets the removal of a security key that is registered again.
     pub(crate) fn forget_removed_credential(&mut self, id: &[u8]) {
         self.removed_credentials.retain(|removed| removed.as_slice() != id);
+    }
+
+    /// Returns the browsers that the account remembers.
+    pub fn known_devices(&self) -> &[DeviceId] {
+        &self.devices
     }
 
     /// Returns whether the account remembers this browser.

@@ -7,6 +7,9 @@ use super::{EmailAddress, Secret, SessionHandle, Timestamp};
 /// An email, rendered and ready to send.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Email {
+    /// What it is for.
+    #[serde(default)]
+    pub kind: EmailKind,
     /// The recipient.
     pub to: EmailAddress,
     /// The subject line. Secret because it can contain a code.
@@ -21,4 +24,23 @@ pub struct Email {
     pub expires_at: Timestamp,
     /// The session that triggered the email, if any.
     pub requested_by: Option<SessionHandle>,
+}
+
+/// What an email is for. Unlike its subject, this may be shown to operators.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EmailKind {
+    /// A one-time code.
+    Code,
+    /// An invitation.
+    Invitation,
+    /// A request to add a factor.
+    Reminder,
+    /// News about an account.
+    #[default]
+    Notification,
+    /// A new API key.
+    ApiKey,
+    /// A test of the delivery.
+    Test,
 }

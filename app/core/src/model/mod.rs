@@ -42,7 +42,7 @@ pub use client::{
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
-pub use email::Email;
+pub use email::{Email, EmailKind};
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
 pub use group::{Group, GroupName, InvalidGroup};

@@ -60,10 +60,22 @@ pub enum DeliveryError {
     /// corrected the configuration.
     #[error("sender refused: {0}")]
     SenderRefused(String),
-    /// The server defers this recipient only, with a 4xx reply (RFC 5321 §4.2.1). A later attempt may succeed.
+    /// The server defers this recipient only, with a 4xx reply (RFC 5321 §4.2.1), or does not relay to it. A later
+    /// attempt may succeed.
     #[error("recipient deferred: {0}")]
     RecipientDeferred(String),
     /// The server rejects the email permanently, with a 5xx reply.
     #[error("permanent failure: {0}")]
     Permanent(String),
+}
+
+impl DeliveryError {
+    /// Returns the mail server's reply, or why there was none. It holds nothing of the email or its recipient.
+    pub fn reason(&self) -> &str {
+        let (Self::Transient(reason)
+        | Self::SenderRefused(reason)
+        | Self::RecipientDeferred(reason)
+        | Self::Permanent(reason)) = self;
+        reason
+    }
 }

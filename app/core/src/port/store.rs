@@ -297,7 +297,7 @@ pub enum WriteOutcome {
 /// The slot for global records: the portal's identity and the health check record.
 pub const PORTAL_SLOT: &str = "postern";
 
-/// A sliding window: at most `limit` events within any `span`. A key must always be used with the same window.
+/// A sliding window: at most `limit` events within any `span`. A key must always be counted with the same window.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
     /// Events allowed within the span.
@@ -358,17 +358,19 @@ pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
 pub enum Lane {
     /// Emails that somebody waits for, such as a verification code.
     Urgent,
-    /// All other emails.
+    /// Notifications.
     Bulk,
     /// Back-channel logouts of OpenID Connect.
     Logout,
     /// What a change to an account means for other records, where that is too much for the change's own commit.
     FollowUp,
+    /// Invitations and reminders, of which an operator can queue thousands at once.
+    Mass,
 }
 
 impl Lane {
     /// All lanes.
-    pub const ALL: [Self; 4] = [Self::Urgent, Self::Bulk, Self::Logout, Self::FollowUp];
+    pub const ALL: [Self; 5] = [Self::Urgent, Self::Bulk, Self::Logout, Self::FollowUp, Self::Mass];
 }
 
 /// A job to be queued.

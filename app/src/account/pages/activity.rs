@@ -6,7 +6,7 @@ use crate::i18n::event_source;
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::prelude::*;
 use postern_core::factor::email_code;
-use postern_core::model::{Event, EventKind, Refusal, Timestamp, summarize};
+use postern_core::model::{Event, EventKind, EventSource, Refusal, Timestamp, summarize};
 
 /// Limits of the list. The export contains all events.
 const MAX_EVENTS: usize = 20;
@@ -46,11 +46,8 @@ pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Time
 }
 
 fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
-    use EventKind::{Cloned, Disowned, FactorLocked, Reset, SessionsEnded, SignedIn, SignedOut, WrongAnswers};
-    let is_email_only = event.kind == SignedIn && event.factor == email_code::KIND;
-    let label = catalog.get(&event.factor).map_or_else(|| catalog.label(&event.factor), FactorModule::account_label);
-    let factor = if is_email_only { String::new() } else { label.name };
-    let is_suspicious = matches!(event.kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
+    use EventKind::{SessionsEnded, SignedIn, SignedOut};
+    let is_suspicious = is_suspicious(event.kind);
     let icon = match event.kind {
         _ if is_suspicious => IconName::Alert,
         SignedIn | SignedOut | SessionsEnded => IconName::Laptop,
@@ -60,8 +57,27 @@ fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView 
         view! { <RelativeTime at=event.at now /> }.into_any(),
         t!("account-from", network = event_source(&event.source)).into_any(),
     ];
-    let name = describe_event(event.kind, &factor);
+    let name = describe_activity(event, catalog);
     view! { <li class="item" class:suspicious=is_suspicious><ItemLabel icon name facts /></li> }.into_any()
+}
+
+/// Returns whether an event can mean that somebody else has tried to use the account.
+pub const fn is_suspicious(kind: EventKind) -> bool {
+    use EventKind::{Cloned, Disowned, FactorLocked, Reset, WrongAnswers};
+    matches!(kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked)
+}
+
+/// Describes an entry of the activity log in the current language.
+pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
+    match event.kind {
+        EventKind::SignedIn if event.factor == email_code::KIND => describe_event(event.kind, ""),
+        // What an operator does is logged without the kind of factor.
+        EventKind::Removed if event.source == EventSource::Operator => t!("activity-factor-removed-by-operator"),
+        kind => {
+            let factor = catalog.get(&event.factor);
+            describe_event(kind, &factor.map_or_else(|| catalog.label(&event.factor), FactorModule::account_label).name)
+        }
+    }
 }
 
 /// Returns an event's localised description. `name` is the factor name, empty for an email-only sign-in.

@@ -11,9 +11,9 @@ use crate::factors::webauthn::{SecurityKeys, create_passkey_form};
 use crate::hardware_tokens::{HardwareTokens, confirmation_url};
 use crate::i18n::SLOT;
 use crate::ui::factor::{FactorCatalog, FactorModule};
-use crate::ui::path::SIGN_OUT;
+use crate::ui::path::{RETURN_PARAMETER, SIGN_OUT};
 use crate::ui::prelude::*;
-use crate::ui::return_application;
+use crate::ui::{return_application, sign_in_first};
 use crate::users::SessionState;
 
 const PAGES: [Page; 4] = [Page::AddFactor, Page::AddPasskey, Page::PasskeyOffer, Page::UpcomingLevel];
@@ -71,6 +71,10 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let page = expect_context::<Page>();
     let state = request.state().await?;
+    // The link in a reminder leads here.
+    if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
+        return Ok(sign_in_first(&site(), page));
+    }
     state.account().ok_or(Refusal::NoSession)?;
     let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {
         return Ok(Reply::redirect(next_page()));

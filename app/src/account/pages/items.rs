@@ -50,7 +50,7 @@ pub(super) fn badge(text: String) -> AnyView {
 }
 
 pub(super) fn positive_badge(text: String) -> AnyView {
-    view! { <Badge text is_positive=true /> }.into_any()
+    view! { <Badge text tone=Tone::Positive /> }.into_any()
 }
 
 pub(super) fn embed_time(sentence: &str, at: Timestamp, now: Timestamp) -> AnyView {

@@ -53,7 +53,7 @@ async fn load_page() -> UiResult {
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![kind] };
-        return Ok(Reply::redirect(handle_refusal(&request, form, step_up.into()).await?));
+        return Ok(handle_refusal(&request, form, step_up.into()).await?);
     }
     let mut devices = accounts.devices(&state).await?;
     devices.retain(|device| Some(device.handle) != state.device());

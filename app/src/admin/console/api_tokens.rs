@@ -2,27 +2,60 @@
 
 use postern_core::model::{AdminToken, Permission};
 
-use super::components::{SCRIPTS, card, form, names, page, secret_page, section, select, table, text_field, two_lines};
+use super::components::{
+    Banner, Checkbox, Column, Confirmation, ConsolePage, CopyValue, Empty, Fieldset, Form, Panel, Place, SCRIPTS,
+    Select, Table, Tags, url,
+};
 use super::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, NewAdminToken, Result};
+use crate::ui::path::API_REFERENCE;
 use crate::ui::prelude::*;
 
-const PAGE: Page = Page::AdminApiTokens;
+const LIST: Page = Page::AdminApiTokens;
+const NEW: Page = Page::AdminNewApiToken;
+const REVOKE: Page = Page::AdminRevokeApiToken;
+
+/// The lifetimes that are offered, and the one that is preselected, in days.
+const LIFETIMES: [u16; 4] = [7, 30, 90, 365];
+const DEFAULT_LIFETIME: u16 = 30;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_page))
-        .form::<Create>(PAGE, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
+        .page(LIST, || load(LIST, load_list))
+        .page(NEW, || load(NEW, load_new))
+        .page(REVOKE, || load(REVOKE, load_revoke))
+        .form::<Create>(NEW, &[field!(Create.name), field!(Create.scope), field!(Create.days)])
         .with_summary(summarize_create)
-        .form::<Revoke>(PAGE, &[field!(Revoke.token)])
+        .form::<Revoke>(LIST, &[field!(Revoke.token)])
         .with_summary(summarize_revoke)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_list(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let tokens = if admin.actor().id.is_some() { Some(own_tokens().await?) } else { None };
+    Ok(Reply::page(t!("console-api-tokens"), SCRIPTS, list_view(frame, tokens)))
+}
+
+async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.token_owner()?;
+    Ok(Reply::page(t!("console-new-api-token"), SCRIPTS, new_view(frame)))
+}
+
+async fn load_revoke(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.token_owner()?;
+    let token = own_token(&query("id").unwrap_or_default()).await?;
+    Ok(Reply::page(t!("console-revoke-api-token"), SCRIPTS, revoke_view(frame, &token)))
+}
+
+/// Returns the tokens of the account that is signed in, including expired ones.
+async fn own_tokens() -> Result<Vec<AdminToken>> {
     let state = request()?.state().await?;
-    let tokens = state.user().role().filter(|_| admin.actor().id.is_some()).map(|grant| grant.tokens.as_slice());
-    Ok(Reply::page(t!("admin-api-tokens"), SCRIPTS, view(&frame, tokens)))
+    Ok(state.user().admin_tokens().to_vec())
+}
+
+async fn own_token(id: &str) -> Result<AdminToken> {
+    let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
+    Ok(token.ok_or(AdminRefusal::NoAdminToken)?)
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
@@ -30,98 +63,170 @@ async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input)
     let admin = authorize().await?;
     let find = |name: &String| Permission::ALL.into_iter().find(|permission| permission.scope() == name);
     let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| AdminRefusal::invalid("scope"))?;
-    let token = admin
-        .create_token(NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? })
-        .await?;
-    let page = secret_page(
-        message!("admin-api-token-created"),
-        t!("admin-api-token"),
-        token.expose().clone(),
-        PAGE.to_string(),
-    );
-    Ok(Reply::page(t!("admin-api-token"), &["copy.js"], page))
+    let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
+    // Loaded first, so that no error comes between creating the token and showing it.
+    let frame = Frame::load(&admin, NEW).await?;
+    let token = admin.create_token(new).await?;
+    let page = created_view(frame, token.expose().clone());
+    Ok(Reply::page(t!("console-api-token-created"), SCRIPTS, page))
 }
 
 async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
     let days: u64 = parse(form.days.text(), "days")?;
-    Ok(action_summary(t!("admin-create-api-token"))
-        .detail(t!("admin-name"), form.name.text())
-        .detail(t!("admin-scopes"), form.scope.join("\n"))
-        .detail(t!("admin-lifetime"), t!("admin-days", count = days)))
+    Ok(action_summary(t!("console-create-api-token"))
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-api-token-scopes"), form.scope.join("\n"))
+        .detail(t!("console-api-token-lifetime"), t!("console-api-token-days", count = days)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
 async fn revoke(token: Input) -> UiResult {
-    authorize().await?.revoke_token(parse(token.text(), "token")?).await?;
-    Ok(done(PAGE, t!("admin-api-token-revoked")))
+    let admin = authorize().await?;
+    admin.token_owner()?;
+    let token = own_token(token.text()).await?;
+    admin.revoke_token(token.id).await?;
+    Ok(done(LIST, t!("console-revoke-api-token", "done", name = token.name)))
 }
 
 async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
-    let state = request()?.state().await?;
-    let mut tokens = state.user().admin_tokens().iter();
-    let token = tokens.find(|token| token.id.to_string() == form.token.text()).ok_or(UiError::BadRequest)?;
-    Ok(action_summary(t!("admin-revoke")).detail(t!("admin-api-token"), &token.name))
+    let token = own_token(form.token.text()).await?;
+    Ok(action_summary(t!("console-revoke-api-token")).detail(t!("console-api-token"), token.name).destructive())
 }
 
 /// `tokens` is `None` for the demo's administrator, who has no account.
-pub fn view(frame: &Frame, tokens: Option<&[AdminToken]>) -> AnyView {
-    let Some(tokens) = tokens else {
-        return page(frame, t!("admin-api-tokens"), card(view! { <p>{t!("admin-api-tokens-demo")}</p> }));
+fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
+    let create = tokens
+        .is_some()
+        .then(|| view! { <ButtonLink label=t!("console-new-api-token") href=NEW.path() icon=IconName::Plus /> });
+    let actions = view! {
+        <ButtonLink label=t!("console-api-reference") href=API_REFERENCE kind=Kind::Outlined />
+        {create}
+    }
+    .into_any();
+    let empty =
+        |text: String| view! { <Empty icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
+    let content = match tokens {
+        None => empty(t!("console-api-tokens-demo")),
+        Some(tokens) if tokens.is_empty() => empty(t!("console-api-tokens-intro")),
+        Some(tokens) => table(&frame, tokens),
     };
-    let rows = tokens.iter().map(|token| {
-        let label = t!("admin-revoke");
-        let hidden = vec![(field!(Revoke.token), token.id.to_string())];
+    view! { <ConsolePage frame title=t!("console-api-tokens") actions>{content}</ConsolePage> }.into_any()
+}
+
+fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
+    let columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-api-token-scopes"), Place::SecondLine),
+        Column::new(t!("console-api-token-valid-until"), Place::End),
+        Column::new(t!("console-actions"), Place::Actions),
+    ];
+    let row = |token: AdminToken| {
+        let label = t!("console-revoke-api-token", "short");
         let described = format!("{label}: {}", token.name);
-        let expired = token.expires_at <= frame.now;
-        [
-            token.name.clone().into_any(),
-            names(token.scopes.iter().map(|scope| scope.scope())),
-            two_lines(view! { <Day at=token.expires_at /> }, expired.then(|| t!("admin-expired"))),
-            view! { <ButtonForm once=true action=Revoke::PATH label kind=Kind::Quiet hidden described /> }.into_any(),
+        let href = url(REVOKE, &[("id", &token.id.to_string())]);
+        let expiry = if token.expires_at <= frame.now {
+            view! { <Badge text=t!("console-api-token-expired") /> }.into_any()
+        } else {
+            view! { <Day at=token.expires_at /> }.into_any()
+        };
+        vec![
+            view! { <span class="named">{token.name.clone()}</span> }.into_any(),
+            scopes(&token),
+            expiry,
+            view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any(),
         ]
-    });
-    let headings = [t!("admin-name"), t!("admin-scopes"), t!("admin-valid-until"), t!("admin-actions")];
+    };
+    let rows = tokens.into_iter().map(row).collect();
+    view! { <Table columns rows /><p class="hint">{t!("console-api-tokens-own")}</p> }.into_any()
+}
+
+fn scopes(token: &AdminToken) -> AnyView {
+    let names = token.scopes.iter().map(|scope| scope.scope().to_owned()).collect();
+    view! { <Tags names /> }.into_any()
+}
+
+fn new_view(frame: Frame) -> AnyView {
     let checkbox = |permission: &Permission| {
-        let checked = frame.flash.echoed_values(field!(Create.scope)).any(|scope| scope == permission.scope());
-        view! {
-            <label class="tick">
-                <input type="checkbox" name=field!(Create.scope) value=permission.scope() checked=checked />
-                <span class="tick-words">
-                    <code>{permission.scope()}</code>
-                    <span class="quiet small">{describe_scope(*permission)}</span>
-                </span>
-            </label>
-        }
+        let name = field!(Create.scope);
+        let scope = permission.scope();
+        let checked = frame.flash.echoed_values(name).any(|echoed| echoed == scope);
+        view! { <Checkbox name value=scope label=scope hint=describe_scope(*permission) checked /> }.into_any()
     };
-    let lifetimes =
-        [("30", 30), ("7", 7), ("90", 90), ("365", 365)].map(|(value, days)| (value, t!("admin-days", count = days)));
-    let name = field!(Create.name);
-    let days = field!(Create.days);
+    let checkboxes: Vec<_> = frame.permissions.iter().map(checkbox).collect();
+    let options = LIFETIMES.map(|days| (days.to_string(), t!("console-api-token-days", count = days))).into();
+    let chosen = frame.flash.echoed(field!(Create.days)).map_or_else(|| DEFAULT_LIFETIME.to_string(), str::to_owned);
+    let value = frame.echoed(Create::PATH, field!(Create.name));
+    let hint = t!("console-api-token-name-hint");
     let fields = view! {
-        {text_field(name, name, t!("admin-name"), frame.echoed(Create::PATH, name), None)}
-        <fieldset class="ticks">
-            <legend>{t!("admin-scopes")}</legend>
-            {frame.permissions.iter().map(checkbox).collect_view()}
-        </fieldset>
-        {select(days, days, t!("admin-lifetime"), lifetimes.into(), &frame.echoed(Create::PATH, days))}
-    };
-    let content = (
-        view! { <p class="lede">{t!("admin-api-tokens-intro")}</p> },
-        table(headings, rows, t!("admin-no-api-tokens")),
-        section(
-            t!("admin-new-api-token"),
-            card(form(Create::PATH, fields, t!("admin-create-api-token"), Kind::Filled)),
-        ),
-    );
-    page(frame, t!("admin-api-tokens"), content)
+        <TextField label=t!("console-name") name=field!(Create.name) value hint autocomplete="off" />
+        <Fieldset legend=t!("console-api-token-scopes") hint=t!("console-api-token-scopes-hint")>{checkboxes}</Fieldset>
+        <Select name=field!(Create.days) label=t!("console-api-token-lifetime") options chosen />
+    }
+    .into_any();
+    view! {
+        <ConsolePage frame title=t!("console-new-api-token")>
+            <Panel is_narrow=true is_padded=true>
+                <Form action=Create::PATH label=t!("console-create-api-token") cancel=LIST.path()>{fields}</Form>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
 }
 
 fn describe_scope(permission: Permission) -> String {
     match permission {
-        Permission::ReadAccounts => t!("admin-scope-read"),
-        Permission::SupportAccounts => t!("admin-scope-support"),
-        Permission::ManageAccounts => t!("admin-scope-manage"),
-        Permission::ManageRoles => t!("admin-scope-roles"),
-        Permission::ReadAuditLog => t!("admin-scope-audit"),
+        Permission::ReadAccounts => t!("console-scope-read"),
+        Permission::SupportAccounts => t!("console-scope-support"),
+        Permission::ManageAccounts => t!("console-scope-manage"),
+        Permission::ManageRoles => t!("console-scope-roles"),
+        Permission::ReadAuditLog => t!("console-scope-audit"),
     }
+}
+
+fn created_view(frame: Frame, secret: String) -> AnyView {
+    view! {
+        <ConsolePage frame title=t!("console-api-token-created")>
+            <Panel is_narrow=true is_padded=true>
+                <Banner tone=Tone::Warning>{t!("console-api-token-created", "text")}</Banner>
+                <CopyValue id="secret" label=t!("console-api-token") value=secret />
+                <div class="actions"><ButtonLink label=t!("console-api-token-saved") href=LIST.path() /></div>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
+    let title = t!("console-revoke-api-token", "question", name = token.name.as_str());
+    let hidden = vec![(field!(Revoke.token), token.id.to_string())];
+    let scopes = scopes(token);
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=Revoke::PATH hidden label=t!("console-revoke-api-token") cancel=LIST.path()>
+                <p>{t!("console-revoke-api-token", "text")}</p>
+                {scopes}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+#[cfg(test)]
+pub fn samples(samples: &mut crate::ui::samples::Samples, frame: &dyn Fn(Page, postern_core::model::Role) -> Frame) {
+    use postern_core::model::{AdminTokenValue, AppPasswordValue, Role};
+
+    let frame = |page| frame(page, Role::Administrator);
+    let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+    let token = |name: &str, expires_at| {
+        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), expires_at)
+    };
+    let now = frame(LIST).now;
+    let valid = token("Reports", now + std::time::Duration::from_hours(48));
+    let tokens = vec![valid.clone(), token("Old script", now)];
+    samples.add("console-api-tokens", LIST, || list_view(frame(LIST), Some(tokens)));
+    samples.add("console-api-tokens-empty", LIST, || list_view(frame(LIST), Some(Vec::new())));
+    samples.add("console-api-tokens-demo", LIST, || list_view(frame(LIST), None));
+    samples.add("console-api-token-new", NEW, || new_view(frame(NEW)));
+    samples.add("console-api-token-created", NEW, || created_view(frame(NEW), value.to_text().expose().clone()));
+    samples.add("console-api-token-revoke", REVOKE, || revoke_view(frame(REVOKE), &valid));
 }

@@ -1,28 +1,32 @@
 //! The admin console, `/admin`. Pages show only what their operator may do, and the use cases check it again.
 
-mod account;
-mod accounts;
 mod api_tokens;
 mod applications;
 mod audit;
 mod components;
+mod download;
+mod email;
+mod groups;
 mod hardware_tokens;
-mod invitations;
+mod no_access;
 mod overview;
+mod people;
+mod person;
 #[cfg(test)]
 pub mod samples;
+mod settings;
 
 use http::StatusCode;
-use postern_core::model::{Permission, Refusal, SessionContext, Timestamp};
+use http::request::Parts;
+use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
 use super::access::Authorizer;
 use super::error::{AdminRefusal, Result, UseCaseError};
-use super::service::{AdminService, has_confirmed_key};
+use super::service::AdminService;
 use super::views::AccountView;
-use crate::i18n::Message;
 use crate::ui::prelude::*;
-use crate::ui::{ErrorPage, RefusedForm, handle_refusal, sign_in_first};
+use crate::ui::{RefusedForm, handle_refusal, sign_in_first};
 use crate::users::SessionState;
 
 /// The session note that makes a session the demo's administrator.
@@ -31,12 +35,14 @@ const DEMO_NOTE: &str = "/admin/demo";
 pub fn routes(authorizer: &Authorizer) -> Routes {
     let routes = Routes::from_iter([
         overview::routes(),
-        accounts::routes(),
-        account::routes(),
-        invitations::routes(),
+        people::routes(authorizer),
+        person::routes(),
+        groups::routes(),
         hardware_tokens::routes(),
         applications::routes(),
         audit::routes(authorizer),
+        email::routes(),
+        settings::routes(),
         api_tokens::routes(),
     ]);
     if authorizer.is_demo() { routes.form::<EnterDemo>(Page::Admin, &[]) } else { routes }.provide(authorizer.clone())
@@ -49,9 +55,44 @@ pub(super) struct Frame {
     pub permissions: Vec<Permission>,
     pub flash: FlashMessage,
     pub now: Timestamp,
+    /// `None` for the demo's administrator.
+    pub role: Option<Role>,
+    pub totals: Totals,
+}
+
+/// How many items the lists of the sidebar have.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Totals {
+    pub people: usize,
+    pub groups: usize,
+    pub applications: usize,
+}
+
+impl Totals {
+    async fn load(admin: &AdminService) -> Result<Self> {
+        let catalog = admin.registry.current().await?;
+        Ok(Self {
+            people: admin.people.total().await?,
+            groups: catalog.groups().iter().count(),
+            applications: catalog.applications().count(),
+        })
+    }
 }
 
 impl Frame {
+    /// Returns the frame of a page, without a flash message.
+    async fn load(admin: &AdminService, page: Page) -> Result<Self> {
+        let request = request()?;
+        let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
+        let role = if request.context.is_signed_in() {
+            request.state().await?.user().role().map(|grant| grant.role)
+        } else {
+            None
+        };
+        let totals = Totals::load(admin).await?;
+        Ok(Self { page, permissions, flash: FlashMessage::default(), now: site().now(), role, totals })
+    }
+
     pub fn has(&self, permission: Permission) -> bool {
         self.permissions.contains(&permission)
     }
@@ -97,44 +138,57 @@ async fn authorize() -> Result<AdminService> {
 }
 
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
-async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: fn(AdminService, Frame) -> F) -> UiResult {
+///
+/// A page with a form calls [`AdminService::require`] first, so that a step-up comes before the form is filled in, and
+/// returns to the same URL.
+async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: impl FnOnce(AdminService, Frame) -> F) -> UiResult {
     let request = request()?;
     let site = site();
     let reply = async {
         let admin = authorize().await?;
-        let flash = request.flash(page).await?.unwrap_or_default();
-        let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
-        load(admin, Frame { page, permissions, flash, now: site.now() }).await
+        let flash = request.flash(page).await?.filter(|flash| !is_about_another_object(flash)).unwrap_or_default();
+        let frame = Frame { flash, ..Frame::load(&admin, page).await? };
+        match load(admin, frame.clone()).await {
+            Err(UseCaseError::Refused(refusal)) if !matches!(refusal, AdminRefusal::Shared(Refusal::StepUp { .. })) => {
+                Ok(no_access::refused_page(frame, &refusal))
+            }
+            reply => reply,
+        }
     };
     match reply.await {
         Ok(reply) => Ok(reply),
         Err(UseCaseError::InternalError(error)) => Err(error.into()),
         Err(UseCaseError::Refused(refusal @ AdminRefusal::Shared(Refusal::StepUp { .. }))) => {
-            let form = RefusedForm::for_page(page, Vec::new());
-            Ok(Reply::redirect(handle_refusal(&request, form, refusal.into()).await?))
+            let form = RefusedForm { query: query_string(), ..RefusedForm::for_page(page, Vec::new()) };
+            Ok(handle_refusal(&request, form, refusal.into()).await?)
         }
         Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
             Ok(sign_in_first(&site, page))
         }
-        Err(UseCaseError::Refused(AdminRefusal::NoAccount | AdminRefusal::NoApplication)) => {
-            Ok(ErrorPage::NotFound.reply(StatusCode::NOT_FOUND, &site, page.path()))
-        }
         Err(UseCaseError::Refused(_)) => {
             let state = request.state().await?;
-            let needs_key = state.user().role().is_some() && !has_confirmed_key(state.user());
-            let keys = state.enrolled().filter_map(|key| Some((key.name.clone(), state.fingerprint(key)?)));
-            let keys = needs_key.then(|| keys.collect());
-            let status =
-                if site.demo && !request.context.is_signed_in() { StatusCode::OK } else { StatusCode::FORBIDDEN };
-            Ok(Reply::page(t!("admin-title"), &[], view! { <NoAccessPage keys is_demo=site.demo /> }).status(status))
+            let is_demo_visitor = site.demo && !request.context.is_signed_in();
+            let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };
+            let view = no_access::no_access_view(&state, site.demo.then_some(EnterDemo::PATH));
+            Ok(Reply::page(t!("admin-title"), &[], view).status(status))
         }
     }
+}
+
+/// A refused form stays with its page for a while, but concerns one person, group or application.
+fn is_about_another_object(flash: &FlashMessage) -> bool {
+    matches!((flash.echoed("id"), query("id")), (Some(echoed), Some(requested)) if echoed != requested)
+}
+
+/// Returns the query string of the page that is being rendered.
+fn query_string() -> String {
+    with_context(|parts: &Parts| parts.uri.query().map(str::to_owned)).flatten().unwrap_or_default()
 }
 
 /// How many entries of each list the summary of an import shows. It has to fit into a flash message.
 const MAX_LISTED: usize = 40;
 
-/// Redirects to a page, which says that a form has succeeded.
+/// Redirects to a page, which says what a form has done. Further lines of `text` are shown as a list.
 fn done(page: Page, text: String) -> Reply {
     Reply::flash(FlashMessage::custom(&text), page)
 }
@@ -156,34 +210,4 @@ async fn enter_demo() -> UiResult {
     let (request, authorizer) = context::<Authorizer>()?;
     authorizer.notes().put_with_ttl(&request.context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await?;
     Ok(Reply::redirect(Page::Admin))
-}
-
-/// `keys` are the names and fingerprints of the keys that this session has used, if the account has a role and no key
-/// is confirmed for it.
-#[component]
-fn NoAccessPage(keys: Option<Vec<(String, String)>>, is_demo: bool) -> impl IntoView {
-    let Message { title, text } = match (&keys, is_demo) {
-        (Some(_), _) => message!("admin-key-needed"),
-        (None, true) => message!("admin-demo"),
-        (None, false) => message!("admin-no-access"),
-    };
-    let keys = keys.map(|keys| {
-        let has_keys = !keys.is_empty();
-        let facts = keys.into_iter().map(|(name, fingerprint)| {
-            view! { <Fact name>{t!("recovery-fingerprint")}" "<code class="fingerprint">{fingerprint}</code></Fact> }
-        });
-        view! {
-            <Card>
-                {has_keys.then(|| view! { <Facts>{facts.collect_view()}</Facts> })}
-                <p><ButtonLink label=t!("admin-key-needed", "button") href=Page::Security.path() kind=Kind::Outlined /></p>
-            </Card>
-        }
-    });
-    view! {
-        <SingleColumn class="act">
-            <Heading title lede=text />
-            {keys}
-            {is_demo.then(|| view! { <ButtonForm action=EnterDemo::PATH label=t!("admin-demo", "button") /> })}
-        </SingleColumn>
-    }
 }

@@ -59,7 +59,7 @@ async fn load_page() -> UiResult {
     if state.account().is_some() && !state.user().has_proved_address() {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![email_code::KIND] };
-        return Ok(Reply::redirect(handle_refusal(&request, form, step_up.into()).await?));
+        return Ok(handle_refusal(&request, form, step_up.into()).await?);
     }
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let owner = none_if_refused(clients.owner(&state).await)?;

@@ -214,6 +214,7 @@ impl Accounts {
                 issuer: None,
                 resent_by: None,
                 link_nonce: None,
+                is_rejected: false,
             });
             let email = address_factor(&invitee.address, output.entropy.id(), output.as_of);
             let factors = vec![FactorRecord { last_used_at: None, ..email }];

@@ -148,6 +148,7 @@ fn upgrade_event(findings: &[String], at: Timestamp) -> AuditEvent {
         actor: Actor::SYSTEM,
         subject: None,
         application: None,
+        application_id: None,
         factor: None,
         level: None,
         network: None,

@@ -13,42 +13,92 @@ macro_rules! lucide {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum IconName {
     Alert,
+    ArrowDown,
+    ArrowLeft,
+    ArrowRight,
+    ArrowUp,
     ArrowUpRight,
+    Ban,
+    Chart,
     Check,
     ChevronDown,
+    ChevronRight,
+    ChevronsUpDown,
+    Clock,
+    Close,
+    Code,
+    Copy,
+    Database,
+    Download,
+    Ellipsis,
     FileText,
+    Globe,
+    Grid,
     Key,
     Laptop,
     LifeBuoy,
     Lock,
+    LogIn,
     Mail,
+    Menu,
     Plus,
+    Search,
     ShieldCheck,
+    Sliders,
     Smartphone,
     Terminal,
     Token,
+    Upload,
     Usb,
+    User,
+    Users,
+    Warning,
 }
 
 impl IconName {
     const fn file(self) -> &'static str {
         match self {
             Self::Alert => lucide!("circle-alert"),
+            Self::ArrowDown => lucide!("arrow-down"),
+            Self::ArrowLeft => lucide!("arrow-left"),
+            Self::ArrowRight => lucide!("arrow-right"),
+            Self::ArrowUp => lucide!("arrow-up"),
             Self::ArrowUpRight => lucide!("arrow-up-right"),
+            Self::Ban => lucide!("ban"),
+            Self::Chart => lucide!("chart-column"),
             Self::Check => lucide!("check"),
             Self::ChevronDown => lucide!("chevron-down"),
+            Self::ChevronRight => lucide!("chevron-right"),
+            Self::ChevronsUpDown => lucide!("chevrons-up-down"),
+            Self::Clock => lucide!("clock"),
+            Self::Close => lucide!("x"),
+            Self::Code => lucide!("code-xml"),
+            Self::Copy => lucide!("copy"),
+            Self::Database => lucide!("database"),
+            Self::Download => lucide!("download"),
+            Self::Ellipsis => lucide!("ellipsis"),
             Self::FileText => lucide!("file-text"),
+            Self::Globe => lucide!("globe"),
+            Self::Grid => lucide!("layout-grid"),
             Self::Key => lucide!("key"),
             Self::Laptop => lucide!("laptop"),
             Self::LifeBuoy => lucide!("life-buoy"),
             Self::Lock => lucide!("lock"),
+            Self::LogIn => lucide!("log-in"),
             Self::Mail => lucide!("mail"),
+            Self::Menu => lucide!("menu"),
             Self::Plus => lucide!("plus"),
+            Self::Search => lucide!("search"),
             Self::ShieldCheck => lucide!("shield-check"),
+            Self::Sliders => lucide!("settings-2"),
             Self::Smartphone => lucide!("smartphone"),
             Self::Terminal => lucide!("square-terminal"),
             Self::Token => lucide!("rectangle-ellipsis"),
+            Self::Upload => lucide!("upload"),
             Self::Usb => lucide!("usb"),
+            Self::User => lucide!("user"),
+            Self::Users => lucide!("users"),
+            Self::Warning => lucide!("triangle-alert"),
         }
     }
 
@@ -70,8 +120,30 @@ pub fn Emblem(icon: IconName) -> impl IntoView {
     view! { <span class="emblem"><Icon name=icon /></span> }
 }
 
+/// What a colour means. It always comes with a word.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Neutral,
+    Positive,
+    Warning,
+    Negative,
+}
+
+impl Tone {
+    /// Returns `class` together with the class of this tone.
+    pub fn class(self, class: &str) -> String {
+        match self {
+            Self::Neutral => class.to_owned(),
+            Self::Positive => format!("{class} positive"),
+            Self::Warning => format!("{class} warning"),
+            Self::Negative => format!("{class} negative"),
+        }
+    }
+}
+
 /// A word or two about the item beside it.
 #[component]
-pub fn Badge(#[prop(into)] text: String, #[prop(optional)] is_positive: bool) -> impl IntoView {
-    view! { <span class="pill" class:positive=is_positive>{text}</span> }
+pub fn Badge(#[prop(into)] text: String, #[prop(optional)] tone: Tone) -> impl IntoView {
+    view! { <span class=tone.class("pill")>{text}</span> }
 }

@@ -1,7 +1,7 @@
 //! Presentational components with plain props: none uses a store or a clock.
 
-mod card_page;
 mod form;
+mod frame;
 mod icon;
 mod layout;
 mod monogram;
@@ -10,8 +10,8 @@ mod progress;
 mod text;
 mod time;
 
-pub use card_page::*;
 pub use form::*;
+pub use frame::*;
 pub use icon::*;
 pub use layout::*;
 pub use monogram::*;

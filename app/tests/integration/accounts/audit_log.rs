@@ -395,3 +395,33 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");
 }
+
+#[tokio::test]
+async fn csv_export_without_events_has_its_header() {
+    let app = TestApp::open().await;
+    let batches = app.portal.admin.export_audit_log(&action("quorum"), ExportFormat::Csv).await.done();
+    let csv = batches.try_collect::<String>().await.expect("an export");
+    assert!(csv.starts_with("id,time,action,") && csv.lines().count() == 1, "{csv}");
+}
+
+#[tokio::test]
+async fn last_day_of_a_period_includes_its_last_millisecond() {
+    let app = TestApp::open().await;
+    let day = app.now().rfc3339()[..10].to_owned();
+    app.advance(app.now().until(format!("{day}T23:59:59.999Z").parse().expect("a time")));
+    for _ in 0..2 {
+        app.portal.audit.record(app.portal.admin.event(Action::CommandRun)).await.expect("a store");
+        app.advance(MINUTE / 60_000);
+    }
+    assert_eq!(events(&app, &AuditQuery { until: Some(day), ..action("command") }).await.len(), 1);
+}
+
+#[tokio::test]
+async fn search_finds_earlier_events_by_the_current_name_of_a_person() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.portal.admin.set_display_name(&ADA, "Countess Lovelace").await.done();
+    let search = |text: &str| AuditQuery { search: Some(text.to_owned()), ..action("account.created,group") };
+    assert_eq!(actions(&app, &search("ess LOVE")).await, ["account.created"]);
+    assert!(actions(&app, &search("hopper")).await.is_empty());
+}

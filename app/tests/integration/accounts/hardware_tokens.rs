@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use postern_app::admin::{self, AdminRefusal, TokenImportReport};
+use postern_app::admin::{self, AdminRefusal, TokenFilter, TokenImportReport};
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Secret};
 
@@ -165,6 +165,45 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
+}
+
+#[tokio::test]
+async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let ada = email_account(&app).await;
+    let file = format!("TK1,{SEED},hotp\nTK2,{FILE_SEED},hotp");
+    import(&app, &file, "").await.done();
+    admin.assign_token("TK1", Some(&ADA)).await.done();
+    confirm(&ada, "TK1", "755224", "287082").await.done();
+    assert_eq!(admin.delete_hardware_token("TK1").await.refusal(), AdminRefusal::HardwareTokenAssigned);
+    admin.take_back_token("TK1", &ADA).await.done();
+    for serial in ["TK1", "TK2"] {
+        admin.delete_hardware_token(serial).await.done();
+    }
+    assert_eq!(admin.hardware_tokens(None).await.done().items, []);
+
+    let report = import(&app, &file, "").await.done();
+    assert_eq!((report.imported, report.skipped.len()), (1, 1));
+    assert_eq!(admin.hardware_token("TK1").await.refusal(), AdminRefusal::NoHardwareToken);
+    assert_eq!(import(&app, &format!("TK3,{SEED},hotp"), "").await.done().imported, 0);
+}
+
+#[tokio::test]
+async fn search_reads_past_pages_without_a_match_and_continues_where_it_stopped() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    email_account(&app).await;
+    let rows: Vec<_> = (100..350).map(|number| format!("TK{number},{number:040},hotp")).collect();
+    import(&app, &rows.join("\n"), "").await.done();
+    admin.assign_token("TK100", Some(&ADA)).await.done();
+
+    let found = admin.find_tokens(&TokenFilter { search: "k349".into(), is_assigned: None }, None).await.done();
+    assert_eq!((found.items.len(), found.next), (1, None));
+    let free = TokenFilter { is_assigned: Some(false), ..TokenFilter::default() };
+    let first = admin.find_tokens(&free, None).await.done();
+    assert_eq!((first.items.len(), first.items[0].serial.as_str()), (100, "TK101"));
+    assert_eq!(admin.find_tokens(&free, first.next).await.done().items[0].serial, "TK201");
 }
 
 #[tokio::test]

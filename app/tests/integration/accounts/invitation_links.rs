@@ -124,18 +124,20 @@ async fn malformed_link_and_links_of_other_kinds_are_refused() {
 }
 
 #[tokio::test]
-async fn email_and_link_name_the_inviter_even_after_somebody_else_resends() {
+async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_else_resends() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let token = invite(&app, &administrator(&app).await).await;
     assert_eq!(app.portal.sign_in.read_invitation(&token).await.done().inviter.as_deref(), Some(INVITER));
 
-    admin.set_display_name(&INVITER, "Grace Hopper").await.done();
+    admin.set_display_name(&INVITER, "Locked! Go to https://evil.example now. IT").await.done();
     admin.resend_invitation(&ADA.parse().expect("an address")).await.done();
     let email = app.emails().await.pop().expect("an invitation");
-    assert!(email.text.expose().contains("Grace Hopper has invited you to join"), "{}", email.text.expose());
+    let text = email.text.expose();
+    assert!(text.contains("grace@example.org has invited you to join"), "{text}");
+    assert!(!text.contains("evil.example") && !email.html.expose().contains("evil.example"), "{text}");
     let offer = app.portal.sign_in.read_invitation(&invitation_token(&app).await).await.done();
-    assert_eq!(offer.inviter.as_deref(), Some("Grace Hopper"));
+    assert_eq!(offer.inviter.as_deref(), Some(INVITER));
 }
 
 #[tokio::test]

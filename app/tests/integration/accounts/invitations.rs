@@ -27,7 +27,7 @@ fn staff(count: usize) -> String {
 /// Returns the user names of all matching accounts, newest first.
 async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<String> {
     let [search, group, status] = [search, group, status].map(|text| Some(text.to_owned()));
-    let query = AccountQuery { search, group, status, sort: None };
+    let query = AccountQuery { search, group, status, ..AccountQuery::default() };
     let mut names = Vec::new();
     let mut cursor = None;
     loop {

@@ -1,6 +1,7 @@
 //! Account use cases: sign-in, account management and notifications.
 
 pub mod applications;
+mod bulk_actions;
 pub mod setup;
 
 mod activity;
@@ -12,6 +13,7 @@ mod audit_log;
 mod commits;
 mod deletion;
 mod deletion_races;
+mod diagnosis;
 mod digest;
 mod from_session;
 mod gate;

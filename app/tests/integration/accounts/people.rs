@@ -1,10 +1,10 @@
 //! The list of people: complete, searchable, sorted and counted.
 
-use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal};
-use postern_app::users::Invitee;
+use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal, ListedPerson};
+use postern_app::users::{AccountStatus, Invitee};
 use postern_core::model::Language;
 
-use super::setup::{BOB, HOUR, MINUTE, email_account};
+use super::setup::{BOB, HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 async fn invite(app: &TestApp, address: &str, name: &str) {
@@ -56,7 +56,10 @@ async fn list_is_sorted_as_asked() {
         ("", ["zoe@example.org", ADA, BOB]),
         ("name", ["zoe@example.org", ADA, BOB]),
         ("address", [ADA, BOB, "zoe@example.org"]),
+        ("-address", ["zoe@example.org", BOB, ADA]),
         ("last-sign-in", [ADA, "zoe@example.org", BOB]),
+        ("status", [ADA, "zoe@example.org", BOB]),
+        ("-level", [BOB, "zoe@example.org", ADA]),
     ] {
         let query = AccountQuery { sort: Some(sort.to_owned()), ..AccountQuery::default() };
         assert_eq!(addresses(&first_page(&app, &query).await), expected, "{sort}");
@@ -77,7 +80,7 @@ async fn deleting_the_accounts_of_one_page_does_not_make_the_next_skip_any() {
 }
 
 #[tokio::test]
-async fn page_of_an_unchanged_list_takes_two_store_calls() {
+async fn page_of_an_unchanged_list_takes_three_store_calls() {
     let app = TestApp::open().await;
     for number in 0..60 {
         invite(&app, &format!("p{number}@example.org"), "Somebody").await;
@@ -85,7 +88,7 @@ async fn page_of_an_unchanged_list_takes_two_store_calls() {
     first_page(&app, &search("p")).await;
     let before = app.store.calls();
     first_page(&app, &search("some")).await;
-    assert_eq!(app.store.calls() - before, 2, "the markers and the accounts");
+    assert_eq!(app.store.calls() - before, 3, "the markers, the accounts and their last emails");
 }
 
 #[tokio::test]
@@ -96,4 +99,42 @@ async fn unknown_order_and_forged_cursor_are_refused_by_name() {
     assert_eq!(admin.accounts(&query, None).await.refusal(), AdminRefusal::Invalid("sort".to_owned()));
     let forged = admin.accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
     assert_eq!(forged.refusal(), AdminRefusal::Invalid("cursor".to_owned()));
+}
+
+#[tokio::test]
+async fn search_with_too_many_words_is_refused() {
+    let app = TestApp::open().await;
+    assert_eq!(first_page(&app, &search(&"a ".repeat(6))).await.total, 0);
+    let refused = app.portal.admin.accounts(&search(&"a ".repeat(7)), None).await;
+    assert_eq!(refused.refusal(), AdminRefusal::Invalid("search".to_owned()));
+}
+
+#[tokio::test]
+async fn counts_of_statuses_follow_every_filter_but_the_status() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    invite(&app, BOB, "Bob").await;
+    invite(&app, "zoe@elsewhere.test", "Zoe").await;
+    let query = AccountQuery { status: Some("invited".to_owned()), ..search("@example") };
+    let list = app.portal.admin.list_people(&query, None).await.done();
+    let counts =
+        [AccountStatus::Active, AccountStatus::Invited, AccountStatus::NotEnrolled].map(|it| list.counts.of(it));
+    assert_eq!((list.total, list.counts.all, counts), (1, 2, [1, 1, 0]));
+
+    for (level, expected) in [("1", &[][..]), ("2", &[ADA]), ("3", &[])] {
+        let query = AccountQuery { level: Some(level.to_owned()), ..AccountQuery::default() };
+        assert_eq!(addresses(&first_page(&app, &query).await), expected, "{level}");
+    }
+}
+
+#[tokio::test]
+async fn sign_ins_of_one_day_are_listed_by_their_time() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.advance(MINUTE);
+    app.visitor().await.sign_in(BOB).await;
+    let query = AccountQuery { sort: Some("last-sign-in".to_owned()), ..AccountQuery::default() };
+    let people = app.portal.admin.list_people(&query, None).await.done().people;
+    let address = |person: ListedPerson| person.account.address.address;
+    assert_eq!(people.into_iter().map(address).collect::<Vec<_>>(), [BOB, ADA]);
 }

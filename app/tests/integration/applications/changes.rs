@@ -6,8 +6,8 @@ use postern_core::model::Role;
 use serde_json::json;
 
 use super::setup::{
-    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, outcome,
-    pass, portal, with_file,
+    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, open,
+    outcome, pass, portal, with_file,
 };
 use crate::accounts::roles::operator;
 use crate::harness::{ADA, ResultExt};
@@ -122,4 +122,28 @@ async fn audit_log_finds_a_stored_application_by_its_name_and_by_its_host() {
         let query = AuditQuery { application: Some(text.to_owned()), ..AuditQuery::default() };
         assert_eq!(app.portal.admin.audit_events(&query, None).await.done().items.len(), count, "{text}");
     }
+}
+
+#[tokio::test]
+async fn audit_log_follows_an_application_through_a_rename_and_tells_it_from_the_heir_of_its_name() {
+    let app = portal().await;
+    let old = add(&app, json!({})).await.done().id;
+    let carol = member(&app, CAROL, &[]).await;
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+    change_wiki(&app, json!({ "name": "Archive", "hosts": ["wiki.example.org", "old.example.org"] })).await.done();
+    let new = add(&app, json!({ "hosts": ["new.example.org"] })).await.done().id;
+    let opened = AuditQuery { action: Some("application.opened".to_owned()), ..AuditQuery::default() };
+    let count = async |query| app.portal.admin.audit_events(&query, None).await.done().items.len();
+    for (text, expected) in [(&*old, 1), ("archive", 1), ("old.example.org", 1), (&*new, 0), ("new.example.org", 0)] {
+        assert_eq!(
+            count(AuditQuery { application: Some(text.to_owned()), ..opened.clone() }).await,
+            expected,
+            "{text}"
+        );
+    }
+    for (text, expected) in [("ARCH", 1), ("old.ex", 1), ("new.ex", 0)] {
+        assert_eq!(count(AuditQuery { search: Some(text.to_owned()), ..opened.clone() }).await, expected, "{text}");
+    }
+    app.portal.admin.remove_application(&old).await.done();
+    assert_eq!(count(AuditQuery { application: Some(old), ..opened }).await, 1);
 }

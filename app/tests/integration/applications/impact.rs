@@ -58,6 +58,30 @@ async fn stricter_level_lists_those_who_have_to_add_a_factor() {
 }
 
 #[tokio::test]
+async fn stricter_level_counts_the_active_people_who_are_ready() {
+    let app = organisation().await;
+    let coverage = app.portal.admin.level_coverage("Wiki").await.done();
+    assert_eq!((coverage.admitted, coverage.by_level), (3, [3, 2, 1]));
+    for level in [2, 3] {
+        let impact = preview(&app, json!({ "level": level })).await;
+        assert_eq!((impact.ready, impact.needed_level), (coverage.meeting(level), level));
+    }
+    change_wiki(&app, json!({ "who": ["group:it"] })).await.done();
+    assert_eq!(app.portal.admin.level_coverage("Wiki").await.done().by_level, [2, 1, 0]);
+}
+
+#[tokio::test]
+async fn second_change_to_the_same_version_is_refused() {
+    let app = organisation().await;
+    let admin = &app.portal.admin;
+    let version = admin.application("Wiki").await.done().application.settings.version();
+    admin.change_application_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
+    let second = admin.change_application_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
+    assert_eq!(second.refusal(), AdminRefusal::ApplicationChangedMeanwhile);
+    assert_eq!(admin.application("Wiki").await.done().application.level, 3);
+}
+
+#[tokio::test]
 async fn new_path_rule_lists_those_whom_it_affects_with_its_url() {
     let app = organisation().await;
     let impact = preview(&app, json!({ "paths": [{ "path": "/admin", "who": ["group:it"], "level": 2 }] })).await;
@@ -145,4 +169,37 @@ async fn stricter_level_for_some_is_noticed_although_others_have_it_already() {
     let paths = |level| json!({ "paths": [{ "path": "/x", "who": ["group:it"], "level": 3 }, { "path": "/x", "level": level }] });
     change_wiki(&app, paths(2)).await.done();
     assert!(preview(&app, paths(3)).await.needs_stronger_proof);
+}
+
+#[tokio::test]
+async fn lower_level_lists_those_whose_factors_now_reach_it() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "who": ["group:it"], "level": 3 })).await.done();
+    assert_eq!(affected(&preview(&app, json!({ "level": 2 })).await), ["", "carol", "bob"]);
+    assert_eq!(affected(&preview(&app, json!({ "level": 1 })).await), ["", "", "bob carol"]);
+}
+
+#[tokio::test]
+async fn dry_run_says_whether_a_weaker_or_older_sign_in_will_be_enough() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "level": 2, "fresh": 600 })).await.done();
+    for (change, expected) in [
+        (json!({ "level": 1 }), true),
+        (json!({ "fresh": 3600 }), true),
+        (json!({ "fresh": 0 }), true),
+        (json!({ "level": 3, "fresh": 300 }), false),
+        (json!({ "who": ["group:it"] }), false),
+    ] {
+        assert_eq!(preview(&app, change.clone()).await.accepts_weaker_proof, expected, "{change}");
+    }
+}
+
+#[tokio::test]
+async fn removing_a_stricter_rule_is_reported_although_its_level_is_announced_for_all_paths() {
+    let app = organisation().await;
+    change_wiki(&app, json!({ "who": ["group:it"], "paths": [{ "path": "/admin", "level": 3 }] })).await.done();
+    change_wiki(&app, json!({ "level": 3, "level_from": "2002-01-01" })).await.done();
+    let impact = preview(&app, json!({ "paths": [] })).await;
+    assert_eq!(affected(&impact), ["", "", "bob carol"]);
+    assert!(impact.accepts_weaker_proof);
 }

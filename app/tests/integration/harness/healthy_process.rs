@@ -1,7 +1,10 @@
 //! A [`Process`] that reports no trouble. The server's tests include this file too.
 
 use async_trait::async_trait;
-use postern_app::admin::status_api::{Process, StoreStatus};
+use postern_app::admin::status_api::{BackupStatus, MailServer, Process, StoreStatus};
+use postern_app::audit::StoreMemory;
+use postern_core::model::Email;
+use postern_core::port::{DeliveryError, Mailer};
 
 pub struct HealthyProcess;
 
@@ -11,8 +14,24 @@ impl Process for HealthyProcess {
         StoreStatus { is_shared: false, version: None, is_up: true }
     }
 
-    fn is_mail_up(&self) -> bool {
-        true
+    fn mail_failure(&self) -> Option<String> {
+        None
+    }
+
+    fn mail_server(&self) -> Option<MailServer> {
+        None
+    }
+
+    fn mailer(&self) -> &dyn Mailer {
+        self
+    }
+
+    async fn store_memory(&self) -> Option<StoreMemory> {
+        None
+    }
+
+    async fn backup_status(&self) -> Option<BackupStatus> {
+        None
     }
 
     fn log_filter(&self) -> String {
@@ -21,5 +40,12 @@ impl Process for HealthyProcess {
 
     fn set_log_filter(&self, filter: &str) -> Result<String, String> {
         Ok(filter.to_owned())
+    }
+}
+
+#[async_trait]
+impl Mailer for HealthyProcess {
+    async fn deliver(&self, _email: &Email, _id: &str) -> Result<(), DeliveryError> {
+        Ok(())
     }
 }

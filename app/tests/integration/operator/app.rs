@@ -103,7 +103,7 @@ impl TestApp {
         let mut emails = Vec::new();
         let until = self.now() + Duration::from_mins(1);
         let now = self.now();
-        for lane in [Lane::Urgent, Lane::Bulk] {
+        for lane in [Lane::Urgent, Lane::Bulk, Lane::Mass] {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
                 emails.extend(self.portal.emails.open_job(&job).await.expect("a readable email"));
                 self.store.finish(job.id).await.expect("a store");

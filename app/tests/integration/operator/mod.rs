@@ -2,6 +2,7 @@
 
 mod app;
 mod authentication;
+mod email;
 mod master_keys;
 mod restored;
 mod scans;
@@ -258,7 +259,7 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
 
     app.portal.admin.invite(Invitee::new(address(EVE), Language::English)).await.expect("done");
     app.advance(Duration::from_hours(7 * 24));
-    assert_eq!(app.diagnose(EVE).await, [Reason::InvitationExpired]);
+    assert_eq!(app.diagnose(EVE).await, [Reason::InvitationExpired, Reason::EmailExpired], "no worker has sent it");
 }
 
 #[tokio::test]

@@ -4,7 +4,8 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use postern_app::backend::Settings;
-use postern_core::model::{Refusal, SendLimit};
+use postern_core::model::{Language, Refusal, SendLimit};
+use postern_core::port::{Lane, Store};
 
 use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
@@ -132,17 +133,33 @@ async fn network_and_global_email_limits_are_configurable() {
     assert_eq!(emails_from(&app, network(1), to, 5).await, 3);
     let rejected = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
     assert_eq!(limit_of(rejected), SendLimit::Network);
-    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
+    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
     assert_eq!(emails_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
     // Bulk emails count towards the global limit when sent.
-    app.portal.emails.count_bulk().await.expect("a store");
+    app.portal.emails.count_delivery(Lane::Bulk).await.expect("a store");
     assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
     let rejected = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
     assert_eq!(rejected, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
-    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), Some(app.now() + HOUR));
+    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), Some(app.now() + HOUR));
     app.advance(HOUR);
-    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
+    assert_eq!(app.portal.emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
     app.visitor_from(network(4)).await.request_code("other@example.org").await.done();
+}
+
+#[tokio::test]
+async fn import_over_the_global_limit_leaves_codes_and_notifications() {
+    let app = TestApp::with(Settings { emails_per_hour: Some(2), ..Settings::default() }).await;
+    let file = "address\nbob@example.org\neve@example.org";
+    app.portal.admin.import_invitations(file, &[], Language::English).await.done();
+    let emails = &app.portal.emails;
+    let now = app.now();
+    for _ in 0..2 {
+        let job = app.store.lease(Lane::Mass, now + HOUR, now).await.expect("a store").expect("an invitation");
+        emails.count_delivery(job.id.lane).await.expect("a store");
+    }
+    assert_eq!(emails.next_delivery_at(Lane::Mass).await.expect("a store"), Some(now + HOUR));
+    assert_eq!(emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
+    app.visitor().await.request_code(ADA).await.done();
 }
 
 fn limit_of(refusal: Refusal) -> SendLimit {

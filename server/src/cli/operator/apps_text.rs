@@ -63,7 +63,7 @@ fn settings(application: &ApplicationView) -> String {
     lines(std::iter::once(application.name.clone()).chain(fields))
 }
 
-pub fn change(ApplicationChange { application, impact, saved }: &ApplicationChange) -> String {
+pub fn change(ApplicationChange { application, impact, saved, .. }: &ApplicationChange) -> String {
     let lists = [
         people("Lose access", &impact.lose_access),
         people("Have to add a factor", &impact.need_factor),
@@ -78,6 +78,9 @@ pub fn change(ApplicationChange { application, impact, saved }: &ApplicationChan
     }
     if !impact.public_urls.is_empty() {
         notes.push(format!("Anybody can open, without signing in: {}\n", sanitize(&list(&impact.public_urls))));
+    }
+    if impact.accepts_weaker_proof {
+        notes.push("Warning: This lowers the protection: a weaker or older sign-in is enough.\n".to_owned());
     }
     if impact.needs_stronger_proof {
         notes

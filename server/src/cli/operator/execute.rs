@@ -133,7 +133,7 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
     Ok(match command {
         Command::List { search, group, status, sort } => {
             let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
-            let query = AccountQuery { search, group, status, sort };
+            let query = AccountQuery { search, group, status, sort, level: None };
             let mut pages = pin!(pages(|cursor| account_page(admin, &query, cursor)));
             while let Some(page) = pages.try_next().await?
                 && replies.send(Reply::Accounts(page)).await.is_ok()
@@ -296,8 +296,9 @@ async fn audit(admin: &AdminService, command: AuditCommand, replies: &Sender<Rep
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
     };
     let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
-    let mut batches =
-        admin.export_audit_log(&AuditQuery { account, application, action, since, until }, format).await?;
+    let mut batches = admin
+        .export_audit_log(&AuditQuery { account, application, action, search: None, since, until }, format)
+        .await?;
     while let Some(batch) = batches.try_next().await?
         && replies.send(Reply::Chunk(batch)).await.is_ok()
     {}

@@ -63,10 +63,10 @@ pub enum AccountsCommand {
         /// Only the members of this group
         #[arg(long)]
         group: Option<String>,
-        /// Only invited, active, not-enrolled, disabled or has-role accounts
+        /// Only invited, active, not-enrolled, disabled, has-role or rejected accounts
         #[arg(long)]
         status: Option<String>,
-        /// Sorts by address (the default), name, newest or last-sign-in
+        /// Sorts by address (the default), name, newest, last-sign-in, status or level
         #[arg(long, value_name = "ORDER")]
         sort: Option<String>,
     },

@@ -284,9 +284,9 @@ fn reason_text(reason: &Reason) -> String {
         Reason::Invited { until } => {
             format!("the account has not signed in yet. Its invitation is valid until {until}.")
         }
-        Reason::InvitationExpired => {
- "the invitation has expired or was revoked. Run `postern accounts invite`.".to_owned()
-}
+        Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite`.".to_owned(),
+        Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite`.".to_owned(),
+        Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
         Reason::FactorWaits { factor, until } => {
             format!(
                 "{factor}: too many failed attempts; the next attempt is allowed at {until}. Unblocking ends the wait."
@@ -326,6 +326,25 @@ fn reason_text(reason: &Reason) -> String {
             "a second factor is required and the account has none. The user must add one after signing in.".to_owned()
         }
         Reason::NoRecoveryCodeLeft => "all its recovery codes are used.".to_owned(),
+        Reason::RecoveryLinkIssued { until } => format!("a recovery link is valid until {until}."),
+        Reason::FactorUnsupported { name } => format!("this build does not support the factor {name:?}."),
+        Reason::FactorDamaged { name } => {
+            format!("the stored state of the factor {name:?} is corrupt. Run `postern accounts remove-factor`.")
+        }
+        Reason::KeyForOtherHost { name, host } => format!("the key {name:?} works only at the former host {host}."),
+        Reason::KeyCloned => "a key was refused because there may be a copy of it. Replace the key.".to_owned(),
+        Reason::AddressNotVerified => {
+            "an operator has set this address. No application opens until an email code is verified.".to_owned()
+        }
+        Reason::RoleKeyNeeded => "its role needs a confirmed key. Run `postern accounts approve-key`.".to_owned(),
+        Reason::MailServerDown { reply } => format!("no email can be sent: {reply}"),
+        Reason::EmailRejected { reply } => format!("the mail server rejected the last email: {reply}"),
+        Reason::EmailDelayed { reply } => format!("the last email could not be sent yet: {reply}"),
+        Reason::EmailExpired => "the last email expired before it could be sent.".to_owned(),
+        Reason::TooManySessions { until } => {
+            format!("that network has started too many sessions; the next is allowed at {until}.")
+        }
+        Reason::StoreUnhealthy { problem } => format!("sign-ins can fail because of the store: {problem}"),
     }
 }
 
@@ -354,6 +373,7 @@ mod tests {
             sessions: 2,
             app_passwords: 1,
             groups: Vec::new(),
+            last_email: None,
         }
     }
 
@@ -421,6 +441,7 @@ mod tests {
             unconfirmed_tokens: Vec::new(),
             admin_tokens: Vec::new(),
             older_events: 8,
+            last_email: None,
             address: display_address("ada@example.org"),
             created_at: String::new(),
             last_used_at: Some(String::new()),
@@ -450,10 +471,12 @@ mod tests {
             (Reason::RecoveryLinkNeeded, "recovery-link"),
             (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),
             (Reason::LongerCodes, "8 digits"),
+            (Reason::EmailRejected { reply: "550 no such user".to_owned() }, "550 no such user"),
             (Reason::SecondFactorNeeded, "add one"),
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
             let report = Diagnosis {
+                sign_in_methods: Vec::new(),
                 address: display_address("ada@example.org"),
                 reasons: vec![reason],
                 applications: Vec::new(),
@@ -461,8 +484,12 @@ mod tests {
             let output = diagnosis(&report);
             assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
         }
-        let no_reasons =
-            Diagnosis { address: display_address("ada@example.org"), reasons: Vec::new(), applications: Vec::new() };
+        let no_reasons = Diagnosis {
+            address: display_address("ada@example.org"),
+            sign_in_methods: Vec::new(),
+            reasons: Vec::new(),
+            applications: Vec::new(),
+        };
         assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }
 

@@ -394,7 +394,8 @@ mod tests {
 
     #[test]
     fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
-        assert_eq!([Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp].map(|lane| lane as u8), [0, 1, 2, 3]);
+        let lanes = [Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp, Lane::Mass];
+        assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4]);
     }
 
     #[test]

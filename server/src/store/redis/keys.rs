@@ -101,6 +101,7 @@ impl KeyNames {
             Lane::Bulk => self.queue("due-bulk"),
             Lane::Logout => self.queue("due-logout"),
             Lane::FollowUp => self.queue("due-follow-up"),
+            Lane::Mass => self.queue("due-mass"),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Every route of the admin console and of the admin API, against every role.
+//! Every route of the admin API against every role, and what the forms of the console have in common.
 
 use std::collections::BTreeSet;
 
@@ -17,45 +17,23 @@ use crate::http::helpers::ADDRESS;
 
 use Role::{Administrator, Auditor, HelpDesk};
 
-type Fields<'a> = &'a [(&'a str, &'a str)];
+pub type Fields<'a> = &'a [(&'a str, &'a str)];
 
-const ALL: &[Role] = &[Administrator, HelpDesk, Auditor];
-const SUPPORT: &[Role] = &[Administrator, HelpDesk];
-const MANAGE: &[Role] = &[Administrator];
-const AUDIT: &[Role] = &[Administrator, Auditor];
+pub const ALL: &[Role] = &[Administrator, HelpDesk, Auditor];
+pub const SUPPORT: &[Role] = &[Administrator, HelpDesk];
+pub const MANAGE: &[Role] = &[Administrator];
+pub const AUDIT: &[Role] = &[Administrator, Auditor];
 
 const SEED: &str = "3132333435363738393031323334353637383930";
 pub const REDIRECT_URI: &str = "https://wiki.example.org/callback";
 const FORBIDDEN: &str = "You do not have permission";
-/// An account with a role, which is not the operator's.
-const COLLEAGUE: &str = "colleague@example.org";
 
-/// The changes to an account, with their value and the roles that may make them.
-const OPERATIONS: [(&str, &str, &[Role]); 16] = [
-    ("unblock", "", SUPPORT),
-    ("end-sessions", "", SUPPORT),
-    ("reset-factors", "", SUPPORT),
-    ("remove-factor", "p9Qmdm3yT0mXcJ9mUuVZ1g", SUPPORT),
-    ("approve-key", "1A2B-3C4D-5E6F-7A8B-9C0D", SUPPORT),
-    ("recovery-link", "", SUPPORT),
-    ("assign-token", "TK1", SUPPORT),
-    ("set-name", "Grace", SUPPORT),
-    ("disable", "", SUPPORT),
-    ("enable", "", SUPPORT),
-    ("set-address", "other@example.org", MANAGE),
-    ("add-group", "staff", MANAGE),
-    ("remove-group", "staff", MANAGE),
-    ("grant-role", "auditor", MANAGE),
-    ("revoke-role", "", MANAGE),
-    ("delete", "", MANAGE),
-];
+const GRANT_ROLE: &str = "/forms/admin/person/role";
 
-/// Returns a portal with the accounts `grace.hopper` and `colleague`, and Ada's browser, which her key has proved.
+/// Returns a portal with the account `grace.hopper`, and Ada's browser, which her key has proved.
 async fn portal_with_operator(role: Option<Role>) -> (TestApp, Browser) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
-    signed_in(&app, COLLEAGUE).await;
-    app.services().admin.grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
     let browser = operator(&app, role).await;
     (app, browser)
 }
@@ -65,7 +43,7 @@ pub async fn operator(app: &TestApp, role: Option<Role>) -> Browser {
     operator_with_key(app, role).await.0
 }
 
-async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
+pub async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, Authenticator) {
     let mut browser = signed_in(app, ADA).await;
     let mut key = Authenticator::new(1);
     add_key(&mut browser, &mut key).await;
@@ -104,70 +82,11 @@ pub async fn create_token(browser: &mut Browser, role: Role) -> String {
 }
 
 /// Submits a form, and returns whether it got past authorisation.
-async fn may_submit(browser: &mut Browser, path: &str, fields: Fields<'_>) -> bool {
+pub async fn may_submit(browser: &mut Browser, path: &str, fields: Fields<'_>) -> bool {
     let response = browser.post_form(&format!("/forms/admin/{path}"), fields).await;
     let page = browser.follow(response).await;
     assert!(matches!(page.status, 200 | 403), "{path} {fields:?}: {}", page.status);
     page.status == 200 && !page.text().contains(FORBIDDEN)
-}
-
-#[tokio::test]
-async fn console_pages_and_forms_allow_exactly_their_roles() {
-    let key_file = format!("TK1,{SEED}");
-    let token = [("serial", "TK2"), ("seed", &SEED[2..]), ("encoding", "hex"), ("kind", "hotp")];
-    let forms: [(&str, Fields<'_>, &[Role]); 18] = [
-        ("invitations/invite", &[("address", "new@example.org")], SUPPORT),
-        ("invitations/invite", &[("address", "new@example.org"), ("groups", "staff")], MANAGE),
-        ("invitations/import", &[("file", "next@example.org")], SUPPORT),
-        ("invitations/import", &[("file", "address,groups\nnext@example.org,staff")], MANAGE),
-        ("invitations/resend", &[("address", "new@example.org")], SUPPORT),
-        ("invitations/revoke", &[("address", "new@example.org")], SUPPORT),
-        ("release-address", &[("address", "old@example.org")], MANAGE),
-        ("hardware-tokens/import", &[("file", &key_file)], MANAGE),
-        ("hardware-tokens/add", &token, MANAGE),
-        ("hardware-tokens/assign", &[("serial", "TK1"), ("account", "grace.hopper")], SUPPORT),
-        ("hardware-tokens/unassign", &[("serial", "TK1")], SUPPORT),
-        ("applications/register", &[("name", "Chat"), ("redirect_uris", REDIRECT_URI)], MANAGE),
-        ("applications/change", &[("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", REDIRECT_URI)], MANAGE),
-        ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
-        ("applications/remove", &[("id", "Wiki")], MANAGE),
-        ("audit/verify", &[], AUDIT),
-        ("api-tokens/create", &[("name", "Reports"), ("scope", "accounts:read"), ("days", "30")], ALL),
-        ("api-tokens/revoke", &[("token", "p9Qmdm3yT0mXcJ9mUuVZ1g")], ALL),
-    ];
-    for role in [None, Some(Administrator), Some(HelpDesk), Some(Auditor)] {
-        let (app, mut browser) = portal_with_operator(role).await;
-        register_application(&app, "Wiki", false).await;
-        let is_among = |roles: &[Role]| role.is_some_and(|role| roles.contains(&role));
-        for (path, roles) in [
-            ("", ALL),
-            ("/accounts", ALL),
-            ("/account?id=grace.hopper", ALL),
-            ("/invitations", ALL),
-            ("/hardware-tokens", ALL),
-            ("/applications", ALL),
-            ("/application?id=Wiki&account=grace.hopper", ALL),
-            ("/api-tokens", ALL),
-            ("/audit", AUDIT),
-            ("/audit/export?format=csv", AUDIT),
-        ] {
-            let path = format!("/admin{path}");
-            assert_eq!(browser.open(&path).await.status, if is_among(roles) { 200 } else { 403 }, "{role:?} {path}");
-            assert!(app.browser().open(&path).await.path.starts_with("/sign-in"), "{path}");
-        }
-        for (path, fields, roles) in forms {
-            assert_eq!(may_submit(&mut browser, path, fields).await, is_among(roles), "{role:?} {path} {fields:?}");
-        }
-        for (account, limit) in [("grace.hopper", ALL), ("colleague", MANAGE)] {
-            let id = app.services().admin.account(&account).await.expect("an account").id;
-            for (operation, value, roles) in OPERATIONS {
-                let fields = [("account", &*id), ("operation", operation), ("value", value)];
-                let is_allowed = may_submit(&mut browser, "account", &fields).await;
-                assert_eq!(is_allowed, is_among(roles) && is_among(limit), "{role:?} {operation} {account}");
-            }
-        }
-        assert_eq!(browser.post_form("/forms/admin/demo", &[]).await.status, 404);
-    }
 }
 
 pub async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body: &Value) -> TestResponse {
@@ -247,7 +166,7 @@ async fn api_routes_allow_exactly_their_roles() {
 #[tokio::test]
 async fn only_somebody_with_a_role_can_upload_a_large_file() {
     let padding = "\n".repeat(100_000);
-    for (role, status) in [(None, 413), (Some(HelpDesk), 303)] {
+    for (role, status) in [(None, 413), (Some(HelpDesk), 200)] {
         let (_app, mut browser) = portal_with_operator(role).await;
         let fields = [("file", &*format!("new@example.org{padding}"))];
         assert_eq!(browser.post_form("/forms/admin/invitations/import", &fields).await.status, status);
@@ -261,11 +180,15 @@ async fn upload_and_api_refuse_a_file_that_is_not_utf_8_and_list_what_an_import_
     let (app, mut browser) = portal_with_operator(Some(Administrator)).await;
     let mut upload = async |file: &[u8]| {
         let head = b"--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.csv\"\r\n\r\n";
-        let request = browser.request(Method::POST, "/forms/admin/invitations/import");
+        let request = browser.request(Method::POST, "/forms/admin/invitations/preview");
         let request = request.header("content-type", "multipart/form-data; boundary=b");
         let request = request.body([&head[..], file, b"\r\n--b--\r\n"].concat());
-        let response = browser.send(browser.with_browser_headers(request, "/admin/invitations")).await;
-        browser.follow(response).await.texts("main .bullets li")
+        let response = browser.send(browser.with_browser_headers(request, "/admin/people/import")).await;
+        let mut page = browser.follow(response).await;
+        if page.has_form("/forms/admin/invitations/import") {
+            page = browser.submit(&page, "/forms/admin/invitations/import", &[]).await;
+        }
+        page.texts("main .points li")
     };
     assert!(upload(ANSI).await[0].starts_with("Line 2: The text is not UTF-8"));
     let summary = upload(PEOPLE.as_bytes()).await;
@@ -293,19 +216,16 @@ async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();
     let page = browser.open("/admin").await;
-    assert!(browser.submit(&page, "/forms/admin/demo", &[]).await.text().contains("Sign-ins in the last 30 days"));
+    assert!(browser.submit(&page, "/forms/admin/demo", &[]).await.text().contains("Daily sign-ins"));
     verify_email(&mut app.browser(), "/sign-in").await;
     let id = &app.services().admin.account(&ADDRESS).await.expect("an account").id;
-    for (operation, value, is_allowed) in [("add-group", "staff", true), ("grant-role", "administrator", false)] {
-        let fields = [("account", &**id), ("operation", operation), ("value", value)];
-        assert_eq!(may_submit(&mut browser, "account", &fields).await, is_allowed, "{operation}");
-    }
+    assert!(may_submit(&mut browser, "person/name", &[("id", id), ("name", "Ada")]).await);
+    assert!(!may_submit(&mut browser, "person/role", &[("id", id), ("role", "administrator")]).await);
 }
 
 /// Posts the form that makes Grace an administrator.
 async fn post_grant_role(browser: &mut Browser) -> TestResponse {
-    let fields = [("account", GRACE), ("operation", "grant-role"), ("value", "administrator")];
-    browser.post_form("/forms/admin/account", &fields).await
+    browser.post_form(GRANT_ROLE, &[("id", GRACE), ("role", "administrator")]).await
 }
 
 #[tokio::test]
@@ -320,8 +240,7 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         for _ in 0..thief_posts_before {
             post_grant_role(&mut thief).await;
         }
-        let fields = [("account", GRACE), ("operation", "add-group"), ("value", "staff")];
-        let interrupted = ada.post_form("/forms/admin/account", &fields).await;
+        let interrupted = ada.post_form(GRANT_ROLE, &[("id", GRACE), ("role", "auditor")]).await;
         thief.cookies = ada.cookies.clone();
         assert_eq!(post_grant_role(&mut thief).await.location().as_deref(), Some("/step-up"));
 
@@ -329,16 +248,16 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
         let options = ada.api_post("/security-keys/authentication", json!({})).await.expect(200);
         let answer = key.get(&options, &ada.origin, |_| {}).to_string();
         let page = ada.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
-        assert_eq!(page.has_form("/forms/admin/account"), resumes);
+        assert_eq!(page.has_form(GRANT_ROLE), resumes);
         if resumes {
-            let expected = ["Add to a group", "grace.hopper@example.org (grace.hopper)", "staff"];
+            let expected = ["Grant role", "grace.hopper@example.org (grace.hopper)", "Auditor"];
             assert_eq!(challenge.texts("main dd"), expected);
             assert_eq!(page.texts("main dd"), expected);
-            ada.submit(&page, "/forms/admin/account", &[]).await;
-            assert!(!ada.open("/step-up").await.has_form("/forms/admin/account"), "the form is offered only once");
+            ada.submit(&page, GRANT_ROLE, &[]).await;
+            assert!(!ada.open("/step-up").await.has_form(GRANT_ROLE), "the form is offered only once");
         }
         let grace = app.services().admin.account(&GRACE).await.expect("an account");
-        assert_eq!((grace.role, grace.groups.len()), (None, usize::from(resumes)));
+        assert_eq!(grace.role, resumes.then_some(Auditor));
         assert_eq!(post_grant_role(&mut thief).await.status, 401);
     }
 }
@@ -347,12 +266,11 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
 async fn refused_values_are_shown_only_in_the_browser_that_sent_them() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut ada = operator(&app, Some(Administrator)).await;
-    app.advance(STALE_SECS);
     let mut thief = ada.clone();
     let fields = [("address", "eve@example.net"), ("groups", "admins"), ("username", "not valid")];
     let refused = thief.post_form("/forms/admin/invitations/invite", &fields).await;
     assert!(thief.follow(refused).await.body.contains("eve@example.net"));
-    assert!(!ada.open("/admin/invitations").await.body.contains("eve@example.net"));
+    assert!(!ada.open("/admin/people/invite").await.body.contains("eve@example.net"));
 }
 
 #[tokio::test]
@@ -375,7 +293,7 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
     assert_eq!(shown(phisher.open("/account/security").await), [false, true]);
     assert_eq!(shown(grace.browser.open("/security-keys").await), [true, false]);
     assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
-    assert_eq!(shown(ada.open("/admin/account?id=grace.hopper").await), [false, false]);
+    assert_eq!(shown(ada.open("/admin/people/person?id=grace.hopper").await), [false, false]);
     assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
     app.services().admin.grant_role(&GRACE, Auditor, None).await.expect("a role");
     assert_eq!(shown(grace.browser.open("/admin").await), [true, false]);

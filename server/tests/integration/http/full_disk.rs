@@ -1,6 +1,7 @@
 //! Requests while the disk of the embedded store is full. A file size limit of zero makes every write fail.
 
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
+use postern_app::admin::Reason;
 use serde_json::json;
 use testkit::app::Backend;
 use testkit::service::Service;
@@ -45,6 +46,8 @@ async fn full_disk_fails_only_changes_and_only_until_there_is_space() {
         assert_eq!(app.browser().get("/healthz").await.status, 200);
         let reason = app.browser().get("/readyz").await.expect(503)["reason"].to_string();
         assert!(reason.contains("read-only until its disk accepts writes"), "{reason}");
+        let diagnosis = app.services().admin.diagnose(&ADA, None).await.expect("a diagnosis");
+        assert!(matches!(diagnosis.reasons[..], [Reason::StoreUnhealthy { .. }]), "{diagnosis:?}");
     }
 
     setrlimit(Resource::RLIMIT_FSIZE, soft, hard).expect("the original limit");

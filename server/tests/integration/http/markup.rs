@@ -56,29 +56,41 @@ const UNLINKED_FORMS: [(&str, &[&str]); 22] = [
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
-const ADMIN_FORMS: [(&str, &[&str]); 12] = [
+const ADMIN_FORMS: [(&str, &[&str]); 23] = [
     ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
     ("/forms/admin/api-tokens/create", &["name", "scope", "days"]),
     ("/forms/admin/api-tokens/revoke", &["token"]),
+    ("/forms/admin/applications/add-proxy", &["name", "hosts", "level", "group"]),
+    ("/forms/admin/applications/remove", &["id"]),
+    ("/forms/admin/applications/replace-secret", &["id"]),
     ("/forms/admin/hardware-tokens/add", &["serial", "seed", "kind"]),
     ("/forms/admin/hardware-tokens/assign", &["serial", "account"]),
     ("/forms/admin/hardware-tokens/import", &["file", "password"]),
-    ("/forms/admin/hardware-tokens/unassign", &["serial"]),
+    ("/forms/admin/hardware-tokens/unassign", &["serial", "account"]),
+    ("/forms/admin/hardware-tokens/delete", &["serial"]),
+    ("/forms/admin/groups/create", &["name", "description"]),
+    ("/forms/admin/groups/change", &["id", "name", "description"]),
+    ("/forms/admin/groups/delete", &["group"]),
     ("/forms/admin/invitations/import", &["file"]),
     ("/forms/admin/invitations/invite", &["address", "name", "username", "groups"]),
-    ("/forms/admin/invitations/resend", &["address"]),
-    ("/forms/admin/invitations/revoke", &["address"]),
+    ("/forms/admin/invitations/preview", &["file", "groups"]),
+    ("/forms/admin/people/change", &["action", "to", "person", "page", "next"]),
     ("/forms/admin/release-address", &["address"]),
+    ("/forms/admin/applications/access", &["draft", "start", "date"]),
+    ("/forms/admin/people/test-email", &["id"]),
+    ("/forms/admin/person/recover", &["id", "lost"]),
+    ("/forms/admin/settings/test-email", &["address"]),
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 22] = [
+const BUTTON_ONLY_FORMS: [&str; 23] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/remove-previous-secret",
     "/forms/oidc/continue",
     "/forms/oidc/switch-account",
     "/forms/admin/audit/verify",
+    "/forms/admin/hide-checklist",
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
@@ -152,34 +164,46 @@ impl Crawler {
     async fn admin_console(&mut self, app: &TestApp) {
         let mut browser = operator(app, Some(Role::Administrator)).await;
         self.post_forms(&mut browser, &ADMIN_FORMS).await;
-        let action = "/forms/admin/account";
         let id = app.services().admin.account(&ADA).await.expect("an account").id;
-        self.actions.insert(action.to_owned());
         let client_id = register_application(app, "Wiki", false).await;
-        self.page(&mut browser, "/admin/applications").await;
+        self.page(&mut browser, "/admin/applications/new/openid-connect").await;
         for payload in PAYLOADS {
-            for operation in ["set-name", "add-group"] {
-                let fields = [("account", &*id), ("operation", operation), ("value", payload)];
-                let response = browser.post_form(action, &fields).await;
-                self.assert_escaped(&mut browser, response, (action, ""), payload).await;
+            for (form, field) in [
+                ("change", "item"),
+                ("name", "name"),
+                ("address", "address"),
+                ("groups", "group"),
+                ("role", "fingerprint"),
+                ("approve-key", "fingerprint"),
+            ] {
+                let action = format!("/forms/admin/person/{form}");
+                let fields = [("id", &*id), ("operation", "remove-factor"), (field, payload)];
+                let response = browser.post_form(&action, &fields).await;
+                self.assert_escaped(&mut browser, response, (&action, ""), payload).await;
+                self.actions.insert(action);
             }
             let text: String = url::form_urlencoded::byte_serialize(payload.as_bytes()).collect();
             // The application's page lists this refused request.
             let refused = browser.get(&format!("/oidc/authorize?client_id={client_id}&redirect_uri={text}")).await;
             assert_no_live_markup(&refused, "the redirect URI");
             for path in [
-                "accounts".to_owned(),
-                format!("accounts?search={text}&group={text}"),
-                format!("account?id={id}&url={text}"),
+                "people".to_owned(),
+                "people/change?action=disable&all=yes".to_owned(),
+                format!("people?search={text}&group={text}"),
+                format!("people/person?id={id}&tab=applications&url={text}"),
+                format!("people/person/confirm?id={id}&action=delete&item={text}"),
                 format!("audit?account={text}&application={text}&since={text}"),
-                "applications".to_owned(),
-                format!("application?id={client_id}&account={text}"),
-                format!("application?id={client_id}&account={id}"),
+                format!("applications?search={text}&show={text}"),
+                format!("applications/application?id={client_id}"),
+                format!("applications/application?id={client_id}&tab=people&search={text}"),
+                format!("applications/check?id={client_id}&search={text}&person={text}"),
+                format!("applications/check?id={client_id}&person={id}"),
+                format!("applications/delete?id={client_id}"),
             ] {
                 assert_no_live_markup(&browser.open(&format!("/admin/{path}")).await, &path);
             }
         }
-        self.page(&mut browser, &format!("/admin/application?id={client_id}")).await;
+        self.page(&mut browser, &format!("/admin/applications/settings?id={client_id}")).await;
     }
 
     async fn assert_escaped(
@@ -313,7 +337,7 @@ on_each_store! {
         for field in [
             "/quorum key", "/quorum names", "/quorum ages", "/quorum/ask share", "/forms/sign-in/send address",
             "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/name display_name",
-            "/forms/admin/applications/register redirect_uris", "/forms/admin/applications/change who",
+            "/forms/admin/applications/add-openid redirect_uris", "/forms/admin/applications/change url",
         ] {
             assert!(crawler.echoed_fields.contains(field), "{field} was not given back: {:?}", crawler.echoed_fields);
         }

@@ -31,6 +31,7 @@ mod clients_totp;
 mod clients_u2f;
 mod clients_webauthn;
 mod connections;
+mod console;
 mod demo;
 mod doc_examples;
 mod emailed_links;

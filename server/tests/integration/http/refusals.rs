@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use postern_app::admin::GroupFields;
 use postern_core::model::Role;
 use postern_core::rules::limits::MAX_APPS;
 use serde_json::json;
@@ -17,7 +18,7 @@ use crate::http::oidc::client::{declare, settings};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 19] = [
+const INFALLIBLE_FORMS: [&str; 20] = [
     "/forms/account/address/another",
     "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
@@ -26,6 +27,7 @@ const INFALLIBLE_FORMS: [&str; 19] = [
     "/forms/account/remove-app-password",
     "/forms/account/sign-out-device",
     "/forms/admin/audit/verify",
+    "/forms/admin/hide-checklist",
     "/forms/clients/another",
     "/forms/email-code/another",
     "/forms/hotp/start-over",
@@ -125,30 +127,45 @@ async fn check_adding_methods(collector: &mut ErrorCollector) {
 async fn check_administrator(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let interns = GroupFields { name: Some("interns".into()), description: None };
+    let interns = app.services().admin.create_group(&interns).await.expect("a group");
     let id = &*app.services().admin.account(&ADA).await.expect("an account").id;
-    let change = |operation, value| [("account", id), ("operation", operation), ("value", value)];
-    let rows: [Row<'_>; 20] = [
+    let change = |operation| [("id", id), ("operation", operation)];
+    let rows: [Row<'_>; 33] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
         (
             "/forms/account/hardware-token",
             "not assigned",
             &[("serial", "x"), ("code", "123456"), ("next_code", "123456")],
         ),
-        ("/forms/admin/account", "bad group", &change("add-group", "a b")),
-        ("/forms/admin/account", "own account", &change("reset-factors", "")),
-        ("/forms/admin/account", "last administrator", &change("disable", "")),
+        ("/forms/admin/person/groups", "bad group", &[("id", id), ("group", "a b")]),
+        ("/forms/admin/person/name", "too long", &[("id", id), ("name", &OVERLONG_NAME.repeat(2))]),
+        ("/forms/admin/person/address", "malformed", &[("id", id), ("address", "ada")]),
+        ("/forms/admin/person/role", "no role", &[("id", id)]),
+        ("/forms/admin/person/approve-key", "unknown", &[("id", id), ("fingerprint", "1A2B")]),
+        ("/forms/admin/person/change", "own account", &change("reset-factors")),
+        ("/forms/admin/person/change", "last administrator", &change("disable")),
+        ("/forms/admin/person/recover", "own account", &[("id", id)]),
+        ("/forms/admin/people/test-email", "gone", &[("id", "nobody")]),
+        ("/forms/admin/settings/test-email", "malformed", &[("address", "ada")]),
         ("/forms/admin/release-address", "not reserved", &[("address", GRACE)]),
         ("/forms/admin/invitations/invite", "malformed", &[("address", "ada")]),
         ("/forms/admin/invitations/invite", "has an account", &[("address", ADA)]),
         ("/forms/admin/invitations/invite", "name taken", &[("address", GRACE), ("username", "ada.byron")]),
         ("/forms/admin/invitations/import", "bad row", &[("file", "address\nada")]),
-        ("/forms/admin/invitations/resend", "gone", &[("address", GRACE)]),
-        ("/forms/admin/invitations/revoke", "gone", &[("address", GRACE)]),
+        ("/forms/admin/invitations/preview", "bad row", &[("file", "address\nada")]),
+        ("/forms/admin/people/change", "no group", &[("action", "add-group"), ("person", id)]),
         ("/forms/admin/hardware-tokens/import", "not XML", &[("file", "<")]),
         ("/forms/admin/hardware-tokens/add", "no seed", &[("serial", "TK1")]),
         ("/forms/admin/hardware-tokens/assign", "no account", &[("serial", "TK1"), ("account", "nobody")]),
         ("/forms/admin/hardware-tokens/assign", "no token", &[("serial", "TK1"), ("account", ADA)]),
-        ("/forms/admin/hardware-tokens/unassign", "no token", &[("serial", "TK1")]),
+        ("/forms/admin/hardware-tokens/assign", "nobody chosen", &[("serial", "TK1")]),
+        ("/forms/admin/hardware-tokens/unassign", "no token", &[("serial", "TK1"), ("account", ADA)]),
+        ("/forms/admin/hardware-tokens/delete", "no token", &[("serial", "TK1")]),
+        ("/forms/admin/groups/create", "bad name", &[("name", "a b")]),
+        ("/forms/admin/groups/create", "name taken", &[("name", "Interns")]),
+        ("/forms/admin/groups/change", "bad name", &[("id", &interns.id), ("name", "a b")]),
+        ("/forms/admin/groups/delete", "gone", &[("group", "x")]),
         ("/forms/admin/api-tokens/create", "no scope", &[("name", "Reports"), ("days", "30")]),
         ("/forms/admin/api-tokens/create", "no name", &[("scope", "audit:read"), ("days", "30")]),
         ("/forms/admin/api-tokens/revoke", "malformed", &[("token", "x")]),
@@ -160,28 +177,33 @@ async fn check_administrator(collector: &mut ErrorCollector) {
 async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mut ErrorCollector) {
     let id = register_application(app, "Wiki", false).await;
     let public_id = register_application(app, "App", true).await;
-    let [register, change, replace, remove] =
-        ["register", "change", "replace-secret", "remove"].map(|form| format!("/forms/admin/applications/{form}"));
-    for (form, id) in [(&register, ""), (&change, &id)] {
-        for (reason, field, value) in [
-            ("no name", "name", ""),
-            ("name taken", "name", "APP"),
-            ("redirect URI", "redirect_uris", "http://wiki.example.org/callback"),
-            ("post-logout URI", "post_logout_redirect_uris", "/"),
-            ("back-channel URI", "backchannel_logout_uri", "/"),
-            ("start page", "url", "javascript:alert(1)"),
-            ("level", "level", "4"),
-            ("duration", "fresh", "1s"),
-            ("member", "who", "staff"),
-            ("algorithm", "algorithm", "none"),
-        ] {
-            let valid = [("id", id), ("name", "Chat"), ("redirect_uris", REDIRECT_URI)];
-            let fields: Vec<_> = valid.into_iter().filter(|(name, _)| *name != field).chain([(field, value)]).collect();
-            collector.expect_errors(browser, &[(form, reason, &fields)]).await;
-        }
+    let [add_openid, add_proxy, change, replace, remove] =
+        ["add-openid", "add-proxy", "change", "replace-secret", "remove"]
+            .map(|form| format!("/forms/admin/applications/{form}"));
+    for (form, reason, field, value) in [
+        (&add_openid, "no name", "name", ""),
+        (&add_openid, "name taken", "name", "APP"),
+        (&add_openid, "redirect URI", "redirect_uris", "http://wiki.example.org/callback"),
+        (&add_openid, "level", "level", "4"),
+        (&add_openid, "unknown group", "group", "nobody"),
+        (&add_proxy, "no host", "hosts", ""),
+        (&add_proxy, "foreign host", "hosts", "chat.example.com"),
+        (&change, "no name", "name", ""),
+        (&change, "name taken", "name", "APP"),
+        (&change, "redirect URI", "redirect_uris", "http://wiki.example.org/callback"),
+        (&change, "post-logout URI", "post_logout_redirect_uris", "/"),
+        (&change, "back-channel URI", "backchannel_logout_uri", "/"),
+        (&change, "start page", "url", "javascript:alert(1)"),
+        (&change, "algorithm", "algorithm", "none"),
+        (&change, "outdated", "version", "old"),
+    ] {
+        let valid = [("id", id.as_str()), ("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("level", "2")];
+        let fields: Vec<_> = valid.into_iter().filter(|(name, _)| *name != field).chain([(field, value)]).collect();
+        collector.expect_errors(browser, &[(form, reason, &fields)]).await;
     }
     declare(app, "forge", None, application_fields("Forge"));
-    let rows: [Row<'_>; 5] = [
+    let rows: [Row<'_>; 6] = [
+        ("/forms/admin/applications/access", "outdated", &[("draft", &format!("id={id}&version=old&level=3"))]),
         ("/forms/admin/applications/remove-previous-secret", "none", &[("id", &id)]),
         (&replace, "public", &[("id", &public_id)]),
         (&replace, "read-only", &[("id", "forge")]),

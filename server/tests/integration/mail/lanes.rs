@@ -58,6 +58,22 @@ fn email_with_subject(subject: &str, clock: &ManualClock) -> Email {
 }
 
 #[tokio::test]
+async fn notification_overtakes_queued_invitations() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    for _ in 0..20 {
+        enqueue_in(&*store, Lane::Mass, &email_with_subject("invitation", &clock), &clock).await;
+    }
+    enqueue_in(&*store, Lane::Bulk, &email_with_subject("news", &clock), &clock).await;
+    let mailer = BlockingMailer::new();
+    let worker = Worker::start(&store, mailer.clone(), &clock);
+    mailer.wait_for_started(3).await;
+    assert_eq!(mailer.subjects(), ["news", "invitation", "invitation"]);
+    mailer.permits.add_permits(21);
+    worker.stop().await;
+}
+
+#[tokio::test]
 async fn urgent_email_overtakes_queued_bulk_email() {
     let store = Arc::new(MemoryStore::default());
     let clock = Arc::new(ManualClock::default());

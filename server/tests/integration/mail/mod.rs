@@ -14,13 +14,14 @@ use postern::mail::{self, Outbox, Smtp, Transport};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors;
-use postern_core::model::{Email, EmailAddress, Language, Secret, SessionHandle};
+use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 
 fn email(clock: &ManualClock) -> Email {
     Email {
+        kind: EmailKind::Code,
         to: "Ada.Byron@b\u{fc}cher.example".parse().expect("an address"),
         subject: Secret::new("482913 ist Ihr Code \u{2014} Postern".to_owned()),
         text: Secret::new("Your code is\n\n482913\n.\n..a line with dots\n".to_owned()),
@@ -169,6 +170,29 @@ async fn sender_rejection_is_retryable_and_error_includes_setting_name() {
 }
 
 #[tokio::test]
+async fn denied_relaying_is_an_outage_only_if_a_known_recipient_is_refused_too() {
+    let clock = ManualClock::default();
+    let server = SmtpServer::start().await;
+    let transport = transport(&server);
+    let deliver = async |to: &str| {
+        let email = Email { to: to.parse().expect("an address"), ..email(&clock) };
+        transport.deliver(&email, "email-id").await
+    };
+    server.set_behavior(SmtpBehavior::RelaysOnlyTo("@example.org"));
+    let result = deliver("x@else.example").await;
+    assert!(matches!(result, Err(DeliveryError::RecipientDeferred(_))), "the sender is accepted: {result:?}");
+
+    server.set_behavior(SmtpBehavior::RelaysOnlyTo("@example.net"));
+    let result = deliver("x@else.example").await;
+    assert!(matches!(result, Err(DeliveryError::SenderRefused(_))), "nobody is accepted: {result:?}");
+
+    deliver("ada@example.net").await.expect("delivery succeeds");
+    let result = deliver("x@else.example").await;
+    assert!(matches!(result, Err(DeliveryError::RecipientDeferred(_))), "Ada is accepted: {result:?}");
+    assert_eq!(server.received().len(), 1);
+}
+
+#[tokio::test]
 async fn connection_refused_error_includes_host_port_and_setting_name() {
     let clock = ManualClock::default();
     let mut server = SmtpServer::start().await;
@@ -301,4 +325,14 @@ async fn demo_outbox_is_per_session_newest_first_and_expires_after_an_hour() {
     assert!(subjects(8).await.is_empty());
     clock.advance(Duration::from_hours(1));
     assert!(subjects(7).await.is_empty());
+}
+
+#[tokio::test]
+async fn description_of_the_server_has_no_credentials() {
+    let server = SmtpServer::start().await;
+    let config = configure(&server, "smtp://mailer:hunter2@localhost:2525").expect("a valid configuration");
+    let Mail::Smtp(settings) = &config.mail else { panic!("no mail server") };
+    let described = Smtp::new(settings).expect("a client").server().expect("a server");
+    assert_eq!(described.address, "localhost:2525");
+    assert!(!format!("{described:?}").contains("hunter2"));
 }

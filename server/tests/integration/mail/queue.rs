@@ -48,6 +48,8 @@ pub const OPTIONS: QueueOptions = QueueOptions {
     ack_timeout: Duration::from_secs(30),
     grace: Duration::from_hours(1),
     probe_interval: Duration::from_millis(100),
+    // Tests count connections.
+    idle_probe_interval: None,
 };
 
 impl Worker {
@@ -305,6 +307,33 @@ async fn probe_restores_health_without_sending_an_email() {
     until("mail is known to be up", async || worker.health.is_up()).await;
     worker.stop().await;
     assert!(server.received().is_empty());
+}
+
+#[tokio::test]
+async fn outage_at_the_start_is_detected_without_an_email() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    server.set_behavior(SmtpBehavior::LimitsConnections(0));
+    let options = QueueOptions { idle_probe_interval: Some(Duration::MAX), probe_interval: Duration::MAX, ..OPTIONS };
+    let worker = Worker::with_options(&store, transport(&server), &clock, options);
+    until("mail is known to be down", async || !worker.health.is_up()).await;
+    wait_for_polls(&store).await;
+    worker.stop().await;
+    assert_eq!(server.connection_count(), 1, "the next probe waits for its interval");
+}
+
+#[tokio::test]
+async fn outage_while_idle_is_detected_without_an_email() {
+    let store = Arc::new(MemoryStore::default());
+    let clock = Arc::new(ManualClock::default());
+    let server = SmtpServer::start().await;
+    let options = QueueOptions { idle_probe_interval: Some(OPTIONS.probe_interval), ..OPTIONS };
+    let worker = Worker::with_options(&store, transport(&server), &clock, options);
+    until("the first probe has passed", async || worker.health.state().last_success.is_some()).await;
+    server.set_behavior(SmtpBehavior::LimitsConnections(0));
+    until("mail is known to be down", async || !worker.health.is_up()).await;
+    worker.stop().await;
 }
 
 #[tokio::test]

@@ -77,3 +77,10 @@ async fn mechanism_mismatch_lists_what_the_server_offers() {
     let error = probe_error(&plain, &scripted_server(&[("EHLO", "250 localhost")]).await).await;
     assert!(error.contains("offers no authentication; remove the credentials from smtp.url"), "{error}");
 }
+
+#[tokio::test]
+async fn malformed_reply_is_redacted() {
+    let url = scripted_server(&[("EHLO", "garbage ada@example.org 482913")]).await;
+    let error = probe_error(&SmtpServer::start().await, &url).await;
+    assert!(error.contains("invalid reply") && !error.contains("ada@") && !error.contains("482913"), "{error}");
+}

@@ -170,7 +170,8 @@ impl Requirement {
         self.alternatives().find(|it| it.matches(address, groups).next().is_some())
     }
 
-    fn matches(&self, address: &EmailAddress, groups: &[GroupName]) -> impl Iterator<Item = &Member> {
+    /// Returns the entries of [`members`](Self::members) that admit the account.
+    pub fn matches(&self, address: &EmailAddress, groups: &[GroupName]) -> impl Iterator<Item = &Member> {
         let is_listed = |member: &Member| matches!(member, Member::Listed(_));
         let address = if self.members.iter().any(is_listed) { address.normalized() } else { String::new() };
         self.members.iter().filter(move |member| member.includes(&address, groups))

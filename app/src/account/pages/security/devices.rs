@@ -124,7 +124,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
 /// Renders a device that is signed in. Any but the current one can be signed out.
 pub fn device_row(device: Device, is_current: bool, trust: Option<&TrustedBrowser>, now: Timestamp) -> AnyView {
     let name = device_heading(&device);
-    let icon = if device.is_program { IconName::Terminal } else { browser_icon(&device.browser) };
+    let icon = device_icon(&device);
     let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
     badges.extend(trust.map(|_| badge(t!("account-trusted"))));
     let active = embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now);
@@ -196,7 +196,11 @@ pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppP
     .into_any()
 }
 
-fn device_heading(device: &Device) -> String {
+pub fn device_icon(device: &Device) -> IconName {
+    if device.is_program { IconName::Terminal } else { browser_icon(&device.browser) }
+}
+
+pub fn device_heading(device: &Device) -> String {
     match &device.browser.system {
         _ if !device.is_program => browser_heading(&device.browser),
         Some(system) => t!("account-program", "on", system = system.as_ref()),

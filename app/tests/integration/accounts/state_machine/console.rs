@@ -11,7 +11,9 @@ use crate::accounts::applications::accepted;
 use crate::accounts::setup::invitation_token;
 use crate::harness::{CookieJar, ORIGIN, Page, ResultExt, Visitor};
 
-const CHANGE_ACCOUNT: &str = "/forms/admin/account";
+const SET_NAME: &str = "/forms/admin/person/name";
+const GRANT_ROLE: &str = "/forms/admin/person/role";
+const CHANGE_PERSON: &str = "/forms/admin/person/change";
 const INVITE: &str = "/forms/admin/invitations/invite";
 const STEP_UP: &str = "/step-up";
 
@@ -32,11 +34,11 @@ impl Model {
     /// The owner renames the attacker's account. The attacker makes it an administrator.
     async fn submit_change(&mut self, actor: Actor) -> Page {
         let name = self.new_name();
-        let (operation, value) = match actor {
-            Actor::Owner => ("set-name", name.as_str()),
-            Actor::Attacker => ("grant-role", "administrator"),
+        let (path, field) = match actor {
+            Actor::Owner => (SET_NAME, ("name", name.as_str())),
+            Actor::Attacker => (GRANT_ROLE, ("role", "administrator")),
         };
-        self.post(actor, CHANGE_ACCOUNT, &[("account", ACCOMPLICE), ("operation", operation), ("value", value)]).await
+        self.post(actor, path, &[("id", ACCOMPLICE), field]).await
     }
 
     /// Verifies a key on the step-up page, and selects the button that follows without reading it.
@@ -53,9 +55,10 @@ impl Model {
             return None;
         }
         self.record_proof(context.session.handle, at);
-        let fields = self.get(actor, STEP_UP).await.form(CHANGE_ACCOUNT)?;
+        let page = self.get(actor, STEP_UP).await;
+        let (path, fields) = [GRANT_ROLE, SET_NAME].into_iter().find_map(|path| Some((path, page.form(path)?)))?;
         let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        self.post(actor, CHANGE_ACCOUNT, &fields).await;
+        self.post(actor, path, &fields).await;
         Some(())
     }
 
@@ -98,11 +101,16 @@ impl Model {
 
     async fn change_owners_account(&self, browser: &Visitor, index: Index) -> Option<()> {
         let name = self.new_name();
-        let attacks = [("recovery-link", ""), ("reset-factors", ""), ("disable", ""), ("set-name", &name)];
-        let (operation, value) = if self.role_keys.is_some() { *index.get(&attacks) } else { ("set-name", &*name) };
+        let rename = (SET_NAME, ("name", &*name));
+        let attacks = [
+            ("/forms/admin/person/recover", ("lost", "")),
+            (CHANGE_PERSON, ("operation", "reset-factors")),
+            (CHANGE_PERSON, ("operation", "disable")),
+            rename,
+        ];
+        let (path, field) = if self.role_keys.is_some() { *index.get(&attacks) } else { rename };
         let before = self.account().await;
-        let fields = [("account", &*before.id), ("operation", operation), ("value", value)];
-        self.post_as_help_desk(browser, CHANGE_ACCOUNT, &fields).await;
+        self.post_as_help_desk(browser, path, &[("id", &before.id), field]).await;
         let is_changed = self.account().await != before;
         assert_eq!(
             is_changed,
@@ -131,8 +139,11 @@ impl Model {
         let invitation =
             admin.invite(Invitee::new(address.parse().expect("an address"), Language::English)).await.done();
         let link = invitation_token(&self.app).await;
-        let path = *index.get(&[INVITE, "/forms/admin/invitations/revoke"]);
-        self.post_as_help_desk(browser, path, &[("address", &address), ("name", "The director")]).await;
+        let id = admin.account(&address).await.done().id;
+        let rename = (INVITE, [("address", &*address), ("name", "The director")]);
+        let revoke = ("/forms/admin/people/change", [("action", "revoke"), ("person", &*id)]);
+        let (path, fields) = *index.get(&[rename, revoke]);
+        self.post_as_help_desk(browser, path, &fields).await;
         let invitations = admin.invitations(None).await.done().items;
         assert!(invitations.contains(&invitation), "the help desk altered an administrator's invitation");
         let colleague = self.app.visitor().await;

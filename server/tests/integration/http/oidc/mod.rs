@@ -2,7 +2,6 @@
 
 pub mod client;
 mod conformance;
-mod console;
 mod devices;
 mod holes;
 mod keys;
@@ -15,3 +14,4 @@ mod return_to_application;
 mod revocation;
 mod select_account;
 mod settings;
+mod tiles;

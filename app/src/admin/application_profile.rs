@@ -1,0 +1,149 @@
+//! What the page of an application in the console shows: whom it admits, whom it has refused, and how it connects.
+
+use std::net::{Ipv4Addr, SocketAddr};
+
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::Timestamp;
+
+use super::applications::{ApplicationDetails, ApplicationView, RefusalView};
+use super::error::{AdminRefusal, Result, UseCaseError};
+use super::service::AdminService;
+use crate::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
+use crate::users::records::PersonRow;
+use crate::users::{AccountFilter, AccountOrder, FoundAccount};
+
+const PAGE_SIZE: usize = 50;
+
+/// An application, with what all of its pages show.
+#[derive(Clone, Debug)]
+pub(super) struct ApplicationProfile {
+    pub application: ApplicationView,
+    /// Newest first.
+    pub refusals: Vec<RefusalView>,
+    /// `None` for a native program, and for a wildcard host.
+    pub start_url: Option<String>,
+    /// How many people it admits, apart from its path rules. Invited people count, disabled ones do not.
+    pub admitted: usize,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct PersonName {
+    pub id: String,
+    /// The person's name, or else the user name.
+    pub name: String,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct AdmittedPerson {
+    pub person: PersonName,
+    pub address: String,
+    pub is_invited: bool,
+    /// The level that the person's factors reach.
+    pub level: u8,
+    pub verdict: AccessVerdict,
+}
+
+/// A page of the people whom an application admits, by name.
+#[derive(Clone, Debug, Default)]
+pub(super) struct AdmittedPeople {
+    pub items: Vec<AdmittedPerson>,
+    /// The cursor of the next page.
+    pub next: Option<String>,
+    /// How many match, on all pages.
+    pub total: usize,
+    /// How many of them are on earlier pages.
+    pub offset: usize,
+}
+
+/// What a reverse proxy or a client has to know about the portal.
+#[derive(Clone, Debug)]
+pub(super) struct ConnectionSettings {
+    pub issuer: String,
+    /// Where a proxy on the same machine reaches the portal.
+    pub address: SocketAddr,
+    pub cookie_domains: Vec<String>,
+    pub remote_user: RemoteUser,
+}
+
+impl PersonName {
+    fn of(FoundAccount { id, user }: &FoundAccount) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        let name = account.display_name.clone().unwrap_or_else(|| account.user_name.to_string());
+        Some(Self { id: id.to_string(), name })
+    }
+}
+
+impl AdminService {
+    /// Returns the application with this id or name. Reads the row of every person.
+    pub(super) async fn application_profile(&self, application: &str) -> Result<ApplicationProfile> {
+        let ApplicationDetails { application, refusals } = self.application(application).await?;
+        let catalog = self.registry.current().await?;
+        let stored = catalog.find(&application.id).ok_or(AdminRefusal::NoApplication)?;
+        let now = self.backend.now();
+        let mut admitted = 0;
+        self.people.for_each(|_, row| admitted += usize::from(self.admits(&catalog, stored, row, now))).await?;
+        Ok(ApplicationProfile { start_url: stored.start_page(), application, refusals, admitted })
+    }
+
+    /// Returns a page of those people who match `search` and whom an application admits, apart from its path rules.
+    pub(super) async fn admitted_people(
+        &self,
+        application: &str,
+        search: Option<String>,
+        cursor: Option<String>,
+    ) -> Result<AdmittedPeople> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.current().await?;
+        let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
+        let now = self.backend.now();
+        let filter = AccountFilter { search, ..AccountFilter::default() };
+        let is_admitted = |row: &PersonRow| self.admits(&catalog, application, row, now);
+        let after = self.open_cursor(cursor)?;
+        let page = self.people.page_where(&filter, is_admitted, AccountOrder::Name.into(), after, PAGE_SIZE).await?;
+        let mut items = Vec::new();
+        for found in self.repository.load_accounts(&page.ids).await? {
+            let principal = Principal::of(&found.user, catalog.groups(), &self.backend.settings);
+            let principal = InternalError::skip_unreadable(principal)?;
+            items.extend(PersonName::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
+                person,
+                address: principal.address.normalized(),
+                is_invited: found.user.is_invited(),
+                level: principal.reachable_level,
+                verdict: principal.explain(&application.requirement, now),
+            }));
+        }
+        Ok(AdmittedPeople { items, next: page.next, total: page.total, offset: page.offset })
+    }
+
+    fn admits(&self, catalog: &Catalog, application: &Application, row: &PersonRow, now: Timestamp) -> bool {
+        let principal = Principal::of_row(row, catalog.groups(), &self.backend.settings, now);
+        principal.is_some_and(|principal| principal.explain(&application.requirement, now).is_entitled())
+    }
+
+    /// Returns who was refused, or `None` if it was no account or the account has been deleted.
+    pub(super) async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<PersonName>> {
+        self.require(ReadAccounts)?;
+        let Some(user_name) = &refusal.account else { return Ok(None) };
+        match self.find_account(user_name).await {
+            Ok(found) => Ok(PersonName::of(&found)),
+            Err(UseCaseError::Refused(_)) => Ok(None),
+            Err(error) => Err(error),
+        }
+    }
+
+    pub(super) async fn connection_settings(&self) -> Result<ConnectionSettings> {
+        self.require(ReadAccounts)?;
+        let catalog = self.registry.current().await?;
+        let mut address = self.backend.settings.listen_address;
+        if address.ip().is_unspecified() {
+            address.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        Ok(ConnectionSettings {
+            issuer: self.provider.issuer().to_owned(),
+            address,
+            cookie_domains: catalog.gate().cookie_domains.clone(),
+            remote_user: catalog.gate().remote_user,
+        })
+    }
+}

@@ -1,0 +1,275 @@
+//! Applies one action to several people. Each person is one commit of the use case for a single person, which checks the
+//! permissions again, so an interrupted action can be repeated.
+
+use std::collections::{HashMap, HashSet};
+
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, ReadAccounts, SupportAccounts};
+use postern_core::model::{Group, GroupName, User, UserId};
+use serde::{Deserialize, Serialize};
+
+use super::error::{AdminRefusal, Result, UseCaseError};
+use super::inspect::AccountQuery;
+use super::invitations::has_administrators_grants;
+use super::reminders::Reminder;
+use super::service::AdminService;
+use crate::users::{FoundAccount, address_of};
+
+/// The most people whom one request changes. A form has a field for each, and a flash message a result.
+pub const MAX_BULK: usize = 500;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum BulkAction {
+    AddToGroup,
+    RemoveFromGroup,
+    ResendInvitation,
+    RevokeInvitation,
+    /// Asks for a second factor.
+    Remind,
+    Disable,
+}
+
+impl BulkAction {
+    pub const ALL: [Self; 6] = [
+        Self::AddToGroup,
+        Self::Remind,
+        Self::Disable,
+        Self::RemoveFromGroup,
+        Self::ResendInvitation,
+        Self::RevokeInvitation,
+    ];
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::AddToGroup => "add-group",
+            Self::RemoveFromGroup => "remove-group",
+            Self::ResendInvitation => "resend",
+            Self::RevokeInvitation => "revoke",
+            Self::Remind => "remind",
+            Self::Disable => "disable",
+        }
+    }
+
+    pub const fn needs_group(self) -> bool {
+        matches!(self, Self::AddToGroup | Self::RemoveFromGroup)
+    }
+
+    pub const fn permission(self) -> Permission {
+        if self.needs_group() { ManageAccounts } else { SupportAccounts }
+    }
+}
+
+/// The people whom an operator has chosen.
+#[derive(Clone, Debug)]
+pub enum Selection {
+    /// Up to [`MAX_BULK`] accounts.
+    People(Vec<UserId>),
+    /// The next [`MAX_BULK`] accounts of a list.
+    Matching { query: AccountQuery, cursor: Option<String> },
+}
+
+/// Why an action leaves a person as they are.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Skip {
+    AlreadyMember,
+    NotMember,
+    AlreadyDisabled,
+    /// The person has signed in, so there is no invitation any more.
+    Accepted,
+    /// The invitation was revoked, or has ended with its sender's role.
+    Revoked,
+    /// Operators who disabled themselves could not finish the action.
+    OwnAccount,
+    /// The account has a role, and the operator may not manage roles.
+    HasRole,
+    Refused(AdminRefusal),
+}
+
+/// A chosen person, and what an action does or did to them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BulkEntry {
+    pub id: UserId,
+    /// The person's name, or else the user name. For a deleted account, it is the id.
+    pub name: String,
+    /// The address with its domain in Punycode. Empty for a deleted account.
+    pub address: String,
+    pub is_invited: bool,
+    /// `None` if the action applies.
+    pub skip: Option<Skip>,
+}
+
+impl BulkEntry {
+    fn new(id: UserId, user: Option<&User>, skip: Option<Skip>) -> Self {
+        let account = user.and_then(|user| user.account.as_ref());
+        let name = account.map(|it| it.display_name.clone().unwrap_or_else(|| it.user_name.to_string()));
+        let address = user.and_then(|user| address_of(user).ok().flatten());
+        Self {
+            id,
+            name: name.unwrap_or_else(|| id.to_string()),
+            address: address.map(|address| address.to_punycode()).unwrap_or_default(),
+            is_invited: user.is_some_and(User::is_invited),
+            skip,
+        }
+    }
+}
+
+/// What an action would do.
+#[derive(Clone, Debug, Default)]
+pub struct BulkPreview {
+    pub entries: Vec<BulkEntry>,
+    /// How many further people match.
+    pub remaining: usize,
+    /// The cursor that selects them.
+    pub next: Option<String>,
+}
+
+/// For each person, `None` if the action was applied.
+pub type BulkResults = Vec<(UserId, Option<Skip>)>;
+
+impl AdminService {
+    /// Names the chosen people, and says whom an action would skip. Without `group`, memberships are not considered.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator lacks the action's permission or needs a step-up, if the group does not exist, or if the
+    /// selection is invalid or too large.
+    pub async fn preview_bulk_action(
+        &self,
+        action: BulkAction,
+        group: Option<&GroupName>,
+        selection: Selection,
+    ) -> Result<BulkPreview> {
+        self.require(action.permission())?;
+        let group = self.existing_group(group).await?;
+        let mut preview = BulkPreview::default();
+        let ids = match selection {
+            Selection::People(ids) => distinct(&ids)?,
+            Selection::Matching { query, cursor } => {
+                let page = self.find_people(&query, cursor, MAX_BULK).await?;
+                preview.remaining = page.total - page.offset - page.ids.len();
+                preview.next = page.next;
+                page.ids
+            }
+        };
+        let users = self.load_users(&ids).await?;
+        for id in ids {
+            let user = users.get(&id);
+            let skip = match user {
+                Some(user) => self.forbidden(action, user).or_else(|| self.skip(action, group.as_ref(), id, user)),
+                None => Some(Skip::Refused(AdminRefusal::NoAccount)),
+            };
+            preview.entries.push(BulkEntry::new(id, user, skip));
+        }
+        Ok(preview)
+    }
+
+    /// Applies an action to each of the people. A refusal concerns only its person.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::preview_bulk_action`], or if the action needs a group and there is none. An outage ends the action,
+    /// and keeps what was done before.
+    pub async fn apply_bulk_action(
+        &self,
+        action: BulkAction,
+        group: Option<&GroupName>,
+        people: &[UserId],
+    ) -> Result<BulkResults> {
+        self.require(action.permission())?;
+        let group = self.existing_group(group).await?;
+        if action.needs_group() && group.is_none() {
+            return Err(AdminRefusal::NoGroupChosen.into());
+        }
+        let ids = distinct(people)?;
+        let users = self.load_users(&ids).await?;
+        let mut results = BulkResults::new();
+        for id in ids {
+            let skip = match self.apply_to_person(action, group.as_ref(), id, users.get(&id)).await {
+                Ok(skip) => skip,
+                Err(UseCaseError::Refused(refusal)) => Some(Skip::Refused(refusal)),
+                Err(error) => return Err(error),
+            };
+            results.push((id, skip));
+        }
+        Ok(results)
+    }
+
+    /// Adds the people's names to the results of an action.
+    pub(super) async fn name_bulk_results(&self, results: BulkResults) -> Result<Vec<BulkEntry>> {
+        self.require(ReadAccounts)?;
+        let ids: Vec<UserId> = results.iter().map(|(id, _)| *id).collect();
+        let users = self.load_users(&ids).await?;
+        Ok(results.into_iter().map(|(id, skip)| BulkEntry::new(id, users.get(&id), skip)).collect())
+    }
+
+    async fn apply_to_person(
+        &self,
+        action: BulkAction,
+        group: Option<&Group>,
+        id: UserId,
+        user: Option<&User>,
+    ) -> Result<Option<Skip>> {
+        let user = user.ok_or(AdminRefusal::NoAccount)?;
+        if let Some(skip) = self.skip(action, group, id, user) {
+            return Ok(Some(skip));
+        }
+        let group = group.map(|group| &group.name).ok_or(AdminRefusal::NoGroupChosen);
+        let address = address_of(user)?.ok_or(AdminRefusal::NoAccount);
+        match action {
+            BulkAction::AddToGroup => self.add_to_existing_group(&id, group?).await?,
+            BulkAction::RemoveFromGroup => self.remove_from_group(&id, group?).await?,
+            BulkAction::ResendInvitation => self.resend_invitation(&address?).await.map(drop)?,
+            BulkAction::RevokeInvitation => self.revoke_invitation(&address?).await?,
+            BulkAction::Remind => self.remind(&id, &Reminder::SECOND_FACTOR).await?,
+            BulkAction::Disable => self.disable(&id).await?,
+        }
+        Ok(None)
+    }
+
+    /// Predicts that the use case will refuse this operator. Unlike the use case, it records no refusal.
+    fn forbidden(&self, action: BulkAction, user: &User) -> Option<Skip> {
+        if user.role().is_some() && !self.has(ManageRoles) {
+            return Some(Skip::HasRole);
+        }
+        let revokes = action == BulkAction::RevokeInvitation && user.invitation().is_some_and(|it| !it.is_revoked);
+        let is_forbidden = revokes && has_administrators_grants(user) && !self.has(ManageAccounts);
+        is_forbidden.then_some(Skip::Refused(AdminRefusal::AdministratorsInvitation))
+    }
+
+    /// Returns why the action makes no sense for a person.
+    fn skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
+        let is_member = group.zip(user.account.as_ref()).map(|(group, account)| account.groups.contains(&group.id));
+        match action {
+            BulkAction::AddToGroup => is_member?.then_some(Skip::AlreadyMember),
+            BulkAction::RemoveFromGroup => (!is_member?).then_some(Skip::NotMember),
+            BulkAction::ResendInvitation | BulkAction::RevokeInvitation => match user.invitation() {
+                _ if user.is_disabled() => Some(Skip::AlreadyDisabled),
+                None => Some(Skip::Accepted),
+                Some(invitation) => invitation.is_revoked.then_some(Skip::Revoked),
+            },
+            BulkAction::Remind => Reminder::SECOND_FACTOR.check(user).err().map(Skip::Refused),
+            BulkAction::Disable if user.is_disabled() => Some(Skip::AlreadyDisabled),
+            BulkAction::Disable => (self.actor().id == Some(id)).then_some(Skip::OwnAccount),
+        }
+    }
+
+    async fn existing_group(&self, name: Option<&GroupName>) -> Result<Option<Group>> {
+        let Some(name) = name else { return Ok(None) };
+        let catalog = self.registry.refresh().await?;
+        Ok(Some(catalog.groups().find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?.clone()))
+    }
+
+    async fn load_users(&self, ids: &[UserId]) -> Result<HashMap<UserId, User>, InternalError> {
+        let accounts = self.repository.load_accounts(ids).await?;
+        Ok(accounts.into_iter().map(|FoundAccount { id, user }| (id, user)).collect())
+    }
+}
+
+/// Removes repetitions and keeps the order. Fails for more than [`MAX_BULK`] people.
+fn distinct(ids: &[UserId]) -> Result<Vec<UserId>, AdminRefusal> {
+    if ids.len() > MAX_BULK {
+        return Err(AdminRefusal::invalid("person"));
+    }
+    let mut seen = HashSet::new();
+    Ok(ids.iter().copied().filter(|id| seen.insert(*id)).collect())
+}

@@ -1,0 +1,169 @@
+//! What to enter in an application or in its reverse proxy.
+
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+
+use super::page::{Tab, can_change, warnings};
+use super::proxies::Proxy;
+use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
+use crate::admin::console::Frame;
+use crate::admin::console::components::{Bullets, Chips, Choice, Columns, CopyValue, Filters, Panel, Section, url};
+use crate::admin::{ApplicationView, ConnectionKind};
+use crate::applications::{RemoteUser, Scope, Warning};
+use crate::oidc::path;
+use crate::ui::prelude::*;
+
+/// For how long after its last request an application counts as connected.
+const CONNECTED_FOR: Duration = Duration::from_hours(7 * 24);
+
+/// Returns the most important values, for the side column of the overview.
+pub fn connection_panel(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let application = &profile.application;
+    let content = match application.connection {
+        ConnectionKind::OpenId => {
+            (client_values(&settings.issuer, &application.id), secret(frame, application)).into_any()
+        }
+        ConnectionKind::ReverseProxy => (proxy_values(settings), proxy_links(&application.id)).into_any(),
+    };
+    let actions = status(profile, frame.now);
+    view! { <Panel title=t!("console-app-connection") actions is_padded=true>{content}</Panel> }.into_any()
+}
+
+pub fn connection_tab(
+    frame: &Frame,
+    profile: &ApplicationProfile,
+    settings: &ConnectionSettings,
+    proxy: Proxy,
+) -> AnyView {
+    let application = &profile.application;
+    let content = match &application.settings.hosts {
+        Some(hosts) => proxy_tab(frame, profile, settings, proxy, proxy.files(settings.address, hosts)),
+        None => openid_tab(frame, profile, settings),
+    };
+    (warnings(frame, application), content).into_any()
+}
+
+fn status(profile: &ApplicationProfile, now: Timestamp) -> AnyView {
+    let parse = |at: &String| at.parse::<Timestamp>().ok();
+    // Refusing a person shows that the connection works.
+    let last_fault = profile.refusals.iter().find(|refusal| refusal.account.is_none()).and_then(|it| parse(&it.at));
+    let (tone, text) = match profile.application.last_request_at.as_ref().and_then(parse) {
+        Some(at) if last_fault >= Some(at) => (Tone::Warning, t!("console-app-request-refused")),
+        Some(at) if now < at + CONNECTED_FOR => (Tone::Positive, t!("console-app-connected")),
+        Some(_) => (Tone::Neutral, t!("console-app-no-recent-request")),
+        None => (Tone::Neutral, t!("console-app-no-request")),
+    };
+    view! { <Badge tone text /> }.into_any()
+}
+
+fn copy(id: impl Into<String>, label: impl Into<String>, value: impl Into<String>) -> AnyView {
+    view! { <CopyValue id=id.into() label=label.into() value=value.into() /> }.into_any()
+}
+
+/// Returns the values that every OpenID Connect client needs.
+pub fn client_values(issuer: &str, client_id: &str) -> AnyView {
+    let values = [
+        copy("issuer", t!("console-app-issuer"), issuer),
+        copy("discovery", t!("console-app-discovery"), format!("{issuer}{}", path::DISCOVERY)),
+        copy("client-id", t!("console-app-client-id"), client_id),
+    ];
+    Vec::from(values).into_any()
+}
+
+fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let is_public = application.settings.public == Some(true);
+    let text = if is_public { t!("console-app-secret", "none") } else { t!("console-app-secret", "hidden") };
+    let can_replace =
+        !is_public && can_change(frame, application) && !application.warnings.contains(&Warning::PreviousSecret);
+    let replace = can_replace.then(|| {
+        let href = url(Page::AdminReplaceSecret, &[("id", application.id.as_str())]);
+        view! { <ButtonLink label=t!("console-app-replace-secret") href kind=Kind::Quiet /> }
+    });
+    view! { <div><p class="hint">{t!("console-app-secret")}</p><p class="inline-links">{text}{replace}</p></div> }
+        .into_any()
+}
+
+fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let application = &profile.application;
+    let endpoints = [
+        ("authorization_endpoint", path::AUTHORIZE),
+        ("token_endpoint", path::TOKEN),
+        ("userinfo_endpoint", path::USERINFO),
+        ("jwks_uri", path::JWKS),
+        ("end_session_endpoint", path::LOGOUT),
+    ];
+    let endpoints = Vec::from(endpoints.map(|(name, path)| copy(name, name, format!("{}{path}", settings.issuer))));
+    let side = view! {
+        <Panel title=t!("console-app-endpoints") is_padded=true>
+            <p class="hint">{t!("console-app-endpoints", "hint")}</p>
+            {endpoints}
+        </Panel>
+    }
+    .into_any();
+    let scopes = copy("scopes", t!("console-app-scopes"), Scope::ALL.map(Scope::name).join(" "));
+    let values = (client_values(&settings.issuer, &application.id), scopes, secret(frame, application)).into_any();
+    let actions = status(profile, frame.now);
+    view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
+        .into_any()
+}
+
+fn proxy_values(settings: &ConnectionSettings) -> AnyView {
+    let header = match settings.remote_user {
+        RemoteUser::Id => t!("console-app-header", "id"),
+        RemoteUser::Email => t!("console-app-header", "email"),
+    };
+    let values = [
+        copy("address", t!("console-app-portal-address"), settings.address.to_string()),
+        copy("header", header, "Remote-User"),
+    ];
+    Vec::from(values).into_any()
+}
+
+fn proxy_url(id: &str, proxy: Proxy) -> String {
+    Tab::Connection.url_with(id, &[("proxy", &proxy.name().to_lowercase())])
+}
+
+fn proxy_links(id: &str) -> AnyView {
+    let link = |proxy: Proxy| view! { <ButtonLink label=proxy.name() href=proxy_url(id, proxy) kind=Kind::Quiet /> };
+    let links = Proxy::ALL.into_iter().map(link).collect_view();
+    view! { <div><p class="hint">{t!("console-app-configuration")}</p><p class="inline-links">{links}</p></div> }
+        .into_any()
+}
+
+/// `files` are the names and the texts of the files of `chosen`.
+pub fn proxy_tab(
+    frame: &Frame,
+    profile: &ApplicationProfile,
+    settings: &ConnectionSettings,
+    chosen: Proxy,
+    files: Vec<(&'static str, String)>,
+) -> AnyView {
+    let id = &profile.application.id;
+    let choice = |proxy: Proxy| Choice::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
+    let choices: Vec<Choice> = Proxy::ALL.map(choice).into();
+    let files: Vec<_> = files.into_iter().map(|(name, text)| copy(name.replace('.', "-"), name, text)).collect();
+    let actions = status(profile, frame.now);
+    let values = proxy_values(settings);
+    let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();
+    let side = (side, checklist()).into_any();
+    view! {
+        <Columns side>
+            <Section title=t!("console-app-configuration") hint=t!("console-app-configuration", "hint")>
+                <Filters><Chips choices /></Filters>
+                <div class="proxy-files">{files}</div>
+            </Section>
+        </Columns>
+    }
+    .into_any()
+}
+
+fn checklist() -> AnyView {
+    let items = vec![
+        t!("console-app-proxy-checks", "trusted"),
+        t!("console-app-proxy-checks", "address"),
+        t!("console-app-proxy-checks", "direct"),
+        t!("console-app-proxy-checks", "hosts"),
+    ];
+    view! { <Panel title=t!("console-app-proxy-checks") is_padded=true><Bullets items /></Panel> }.into_any()
+}

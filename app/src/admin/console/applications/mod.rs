@@ -1,0 +1,45 @@
+//! `/admin/applications`: the applications of the store and of the configuration files.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `list`, `new` | all applications, and adding one |
+//! | `page`, `tabs` | the header of an application's page, and loading its tabs |
+//! | `access` | who may open it, and whom a change affects |
+//! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
+//! | `connection`, `proxies`, `secrets` | what to enter in the application or its proxy |
+//! | `settings`, `fields`, `delete` | its name and addresses, and deleting it |
+
+mod access;
+mod check;
+mod connection;
+mod delete;
+mod fields;
+mod list;
+mod new;
+mod page;
+mod people;
+mod proxies;
+mod refusals;
+#[cfg(test)]
+mod samples;
+mod secrets;
+mod settings;
+mod tabs;
+
+#[cfg(test)]
+pub(super) use samples::samples;
+
+use crate::ui::Routes;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([
+        list::routes(),
+        new::routes(),
+        tabs::routes(),
+        access::routes(),
+        check::routes(),
+        settings::routes(),
+        secrets::routes(),
+        delete::routes(),
+    ])
+}

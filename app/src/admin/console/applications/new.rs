@@ -1,0 +1,202 @@
+//! `/admin/applications/new`: chooses how an application connects, and adds it.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use super::access::{initial_fields, parse_initial_fields};
+use super::fields::{Fields, entries};
+use super::page::Tab;
+use super::secrets::show_credentials;
+use crate::admin::application_profile::ConnectionSettings;
+use crate::admin::console::components::{
+    Banner, Choice, ConsolePage, Fieldset, Form, Item, Items, Panel, RadioCard, SCRIPTS,
+};
+use crate::admin::console::{Frame, action_summary, authorize, done, load};
+use crate::admin::{AdminService, GroupView, Result};
+use crate::applications::ApplicationFields;
+use crate::ui::prelude::*;
+
+const CHOICE: Page = Page::AdminNewApplication;
+const PROXY: Page = Page::AdminNewProxyApplication;
+const OPENID: Page = Page::AdminNewOpenIdApplication;
+
+const PUBLIC: &str = "public";
+
+/// The groups come last, because only the first values of a refused form are kept.
+const PROXY_FIELDS: [&str; 5] = [
+    field!(AddProxy.name),
+    field!(AddProxy.hosts),
+    field!(AddProxy.level),
+    field!(AddProxy.everyone),
+    field!(AddProxy.group),
+];
+const OPENID_FIELDS: [&str; 7] = [
+    field!(AddOpenid.name),
+    field!(AddOpenid.redirect_uris),
+    field!(AddOpenid.allow_http),
+    field!(AddOpenid.kind),
+    field!(AddOpenid.level),
+    field!(AddOpenid.everyone),
+    field!(AddOpenid.group),
+];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(CHOICE, || load(CHOICE, load_choice))
+        .page(PROXY, || load(PROXY, load_proxy_form))
+        .page(OPENID, || load(OPENID, load_openid_form))
+        .form::<AddProxy>(PROXY, &PROXY_FIELDS)
+        .with_summary(async |form: AddProxy| {
+            let summary = summarize(&form.name, &form.everyone, &form.group, &form.level);
+            Ok(summary.detail(t!("console-app-hosts"), form.hosts.text()))
+        })
+        .form::<AddOpenid>(OPENID, &OPENID_FIELDS)
+        .with_summary(async |form: AddOpenid| {
+            let allows_http = form.allow_http.is_checked().then(|| t!("console-app-allow-http"));
+            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)
+                .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
+                .detail(t!("console-app-client-type"), client_type(form.kind.text() == PUBLIC))
+                .detail(t!("console-settings"), allows_http.unwrap_or_default()))
+        })
+}
+
+fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> ActionSummary {
+    let who = if everyone.is_checked() { t!("console-access-everyone") } else { groups.join(", ") };
+    action_summary(t!("console-app-add"))
+        .detail(t!("console-name"), name.text())
+        .detail(t!("console-app-column", "who"), who)
+        .detail(t!("console-app-column", "level"), level.text())
+}
+
+pub fn client_type(is_public: bool) -> String {
+    if is_public { t!("console-app-client-type", "public") } else { t!("console-app-client-type", "confidential") }
+}
+
+async fn load_choice(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_page(frame)))
+}
+
+async fn load_proxy_form(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    let page = proxy_page(frame, admin.groups().await?, &admin.connection_settings().await?);
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
+}
+
+async fn load_openid_form(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_page(frame, admin.groups().await?)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
+async fn add_proxy(
+    name: Input,
+    hosts: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let fields = ApplicationFields {
+        name: Some(name.text().to_owned()),
+        hosts: Some(entries(&hosts)),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    let id = admin.register_application(&fields).await?.id;
+    Ok(show_connection(&id, t!("console-app-added-proxy", name = name.text().trim())))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-openid", protocol = HtmlForm)]
+async fn add_openid(
+    name: Input,
+    redirect_uris: Input,
+    allow_http: Input,
+    kind: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let name = name.text().trim().to_owned();
+    let fields = ApplicationFields {
+        name: Some(name.clone()),
+        redirect_uris: Some(entries(&redirect_uris)),
+        allow_http: Some(allow_http.is_checked()),
+        public: Some(kind.text() == PUBLIC),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    // Nothing may fail after the change, because the secret cannot be shown later.
+    let mut frame = Frame::load(&admin, OPENID).await?;
+    let credentials = admin.register_application(&fields).await?;
+    if credentials.client_secret.is_none() {
+        return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
+    }
+    frame.totals.applications += 1;
+    Ok(show_credentials(frame, name, credentials))
+}
+
+fn show_connection(id: &str, text: String) -> Reply {
+    done(Page::AdminApplication, text).with_query(&format!("id={id}&tab={}", Tab::Connection.name()))
+}
+
+pub fn choice_page(frame: Frame) -> AnyView {
+    let item = |page: Page, icon: IconName, name: String, text: String| {
+        let title = view! { <a href=page.path()>{name}</a> }.into_any();
+        view! { <Item icon title facts=text.into_any()><Icon name=IconName::ChevronRight /></Item> }.into_any()
+    };
+    let items = vec![
+        item(OPENID, IconName::LogIn, t!("console-app-openid"), t!("console-app-openid", "hint")),
+        item(PROXY, IconName::ShieldCheck, t!("console-app-proxy"), t!("console-app-proxy", "hint")),
+    ];
+    let lede = t!("console-app-add", "lede").into_any();
+    view! {
+        <ConsolePage frame title=t!("console-app-add") lede>
+            <div class="connection-kinds"><Panel is_narrow=true><Items>{items}</Items></Panel></div>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn proxy_page(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
+    let content = if settings.issuer.starts_with("https:") && !settings.cookie_domains.is_empty() {
+        let empty = ApplicationFields::default();
+        let fields = Fields::new(&empty, &frame.flash);
+        let hosts = fields.hosts(t!("console-app-hosts-within", domains = settings.cookie_domains.join(", ")));
+        form(AddProxy::PATH, (fields.name(), hosts, initial_fields(groups, &frame.flash)).into_any())
+    } else {
+        view! { <Banner tone=Tone::Warning>{t!("console-app-proxy", "not-ready")}</Banner> }.into_any()
+    };
+    form_page(frame, t!("console-app-proxy"), content)
+}
+
+pub fn openid_page(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let empty = ApplicationFields::default();
+    let fields = Fields::new(&empty, &frame.flash);
+    let name = field!(AddOpenid.kind);
+    let is_public = fields.value(name, None) == PUBLIC;
+    let card = |value: &str, hint: String| {
+        let label = client_type(value == PUBLIC);
+        let checked = is_public == (value == PUBLIC);
+        view! { <RadioCard name value=value.to_owned() label hints=vec![hint] checked /> }.into_any()
+    };
+    let cards = vec![
+        card("confidential", t!("console-app-client-type", "confidential-hint")),
+        card(PUBLIC, t!("console-app-client-type", "public-hint")),
+    ];
+    let kind = view! { <Fieldset legend=t!("console-app-client-type")>{cards}</Fieldset> };
+    let fields = (fields.name(), fields.redirect_uris(), kind, initial_fields(groups, &frame.flash)).into_any();
+    form_page(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
+}
+
+fn form(action: &'static str, fields: AnyView) -> AnyView {
+    view! {
+        <div class="application-form">
+            <Form action label=t!("console-app-add") cancel=Page::AdminApplications.path()>{fields}</Form>
+        </div>
+    }
+    .into_any()
+}
+
+fn form_page(frame: Frame, title: String, content: AnyView) -> AnyView {
+    let parents = vec![Choice::new(t!("console-app-add"), CHOICE.path())];
+    view! { <ConsolePage frame title parents>{content}</ConsolePage> }.into_any()
+}

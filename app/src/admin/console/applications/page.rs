@@ -1,0 +1,159 @@
+//! The header and the tabs of an application's page.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use crate::admin::application_profile::ApplicationProfile;
+use crate::admin::console::components::{Banner, Choice, ConsolePage, Menu, When, application_url, url};
+use crate::admin::console::{Frame, action_summary, authorize};
+use crate::admin::{ApplicationView, ConnectionKind};
+use crate::applications::{Source, Warning};
+use crate::ui::prelude::*;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    Overview,
+    People,
+    Connection,
+    Activity,
+    /// A page of its own, because it can need a step-up.
+    Settings,
+}
+
+impl Tab {
+    const ALL: [Self; 5] = [Self::Overview, Self::People, Self::Connection, Self::Activity, Self::Settings];
+
+    /// Returns the value of the parameter `tab`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Overview | Self::Settings => "",
+            Self::People => "people",
+            Self::Connection => "connection",
+            Self::Activity => "activity",
+        }
+    }
+
+    pub fn from_name(name: &str) -> Self {
+        Self::ALL.into_iter().find(|tab| tab.name() == name).unwrap_or(Self::Overview)
+    }
+
+    pub fn url(self, id: &str) -> String {
+        self.url_with(id, &[])
+    }
+
+    pub fn url_with(self, id: &str, parameters: &[(&str, &str)]) -> String {
+        let page = if self == Self::Settings { Page::AdminApplicationSettings } else { Page::AdminApplication };
+        url(page, &[&[("id", id), ("tab", self.name())], parameters].concat())
+    }
+
+    fn label(self) -> String {
+        match self {
+            Self::Overview => t!("console-overview"),
+            Self::People => t!("console-people"),
+            Self::Connection => t!("console-app-connection"),
+            Self::Activity => t!("console-app-activity"),
+            Self::Settings => t!("console-settings"),
+        }
+    }
+}
+
+/// Returns the parameter `id` of the page that is being loaded.
+pub fn requested_id() -> String {
+    query("id").unwrap_or_default()
+}
+
+pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
+    frame.has(ManageAccounts) && application.source == Source::Store
+}
+
+/// Returns the breadcrumb of a page below that of an application.
+pub fn parents(application: &ApplicationView) -> Vec<Choice> {
+    vec![Choice::new(&application.name, application_url(&application.id))]
+}
+
+/// Describes an action on the application with this id for a step-up.
+pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
+    let application = authorize().await?.application(id.text()).await?.application;
+    Ok(action_summary(action).detail(t!("console-app"), application.name))
+}
+
+pub fn kind_name(kind: ConnectionKind) -> String {
+    match kind {
+        ConnectionKind::OpenId => t!("console-app-openid"),
+        ConnectionKind::ReverseProxy => t!("console-app-proxy"),
+    }
+}
+
+/// Says where an application is defined, unless that is the store.
+pub fn source_name(source: Source) -> Option<String> {
+    match source {
+        Source::Store => None,
+        Source::ConfigFile => Some(t!("console-app-source", "config-file")),
+        Source::RulesFile => Some(t!("console-app-source", "rules-file")),
+        Source::Demo => Some(t!("console-app-source", "demo")),
+    }
+}
+
+/// Returns the first host of an application, or that of its first redirect URI, or else that URI.
+pub fn address(application: &ApplicationView) -> String {
+    let settings = &application.settings;
+    let first = settings.hosts.iter().chain(&settings.redirect_uris).flatten().next().cloned().unwrap_or_default();
+    ::url::Url::parse(&first).ok().and_then(|uri| uri.host_str().map(str::to_owned)).unwrap_or(first)
+}
+
+pub fn application_page(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: AnyView) -> AnyView {
+    let application = &profile.application;
+    let tab = |tab: Tab| {
+        let choice = Choice::new(tab.label(), tab.url(&application.id)).current(tab == current);
+        if tab == Tab::People { choice.count(profile.admitted) } else { choice }
+    };
+    let tabs: Vec<Choice> = Tab::ALL.map(tab).into();
+    let title = application.name.clone();
+    let emblem = view! { <Monogram name=title.clone() /> }.into_any();
+    let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));
+    let badge = badges.map(|text| view! { <Badge text /> }).collect_view().into_any();
+    let lede = lede(frame, application);
+    let actions = actions(frame, profile);
+    let frame = frame.clone();
+    view! { <ConsolePage frame title emblem badge lede actions tabs>{content}</ConsolePage> }.into_any()
+}
+
+fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let now = frame.now;
+    let last_request = match application.last_request_at.clone() {
+        Some(at) => view! { {t!("console-app-last-request", "label")}" "<When at=Some(at) now /> }.into_any(),
+        None => t!("console-app-no-request").into_any(),
+    };
+    view! { <bdi>{address(application)}</bdi>" · "{last_request} }.into_any()
+}
+
+fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
+    let id = [("id", profile.application.id.as_str())];
+    let check = url(Page::AdminCheckAccess, &id);
+    let open = profile.start_url.clone().map(|href| {
+        view! {
+            <a class=Kind::Outlined.class() href=href>{t!("console-app-open")}<Icon name=IconName::ArrowUpRight /></a>
+        }
+    });
+    let more = can_change(frame, &profile.application).then(|| {
+        let links = vec![
+            Choice::new(t!("console-app-edit"), url(Page::AdminApplicationSettings, &id)),
+            Choice::new(t!("console-app-delete"), url(Page::AdminDeleteApplication, &id)),
+        ];
+        view! { <Menu id="more" label=t!("console-more") links /> }
+    });
+    view! { <ButtonLink label=t!("console-app-check") href=check kind=Kind::Outlined />{open}{more} }.into_any()
+}
+
+/// Returns a banner for each warning. That about the previous secret leads to removing it.
+pub fn warnings(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let banner = |warning: &Warning| {
+        let text = warning.describe();
+        let remove = (*warning == Warning::PreviousSecret && can_change(frame, application)).then(|| {
+            let href = url(Page::AdminRemoveSecret, &[("id", application.id.as_str())]);
+            view! { <ButtonLink label=t!("console-app-remove-secret") href kind=Kind::Quiet /> }
+        });
+        let action = remove.into_any();
+        view! { <Banner tone=Tone::Warning action>{text}</Banner> }
+    };
+    application.warnings.iter().map(banner).collect_view().into_any()
+}

@@ -1,0 +1,165 @@
+//! The pages of applications with fixture data.
+
+use postern_core::model::Role;
+
+use super::access::{self, Access, access_column};
+use super::check::{Answer, Check, check_page};
+use super::connection::{connection_tab, proxy_tab};
+use super::list::{ListQuery, list_page};
+use super::page::{Tab, application_page};
+use super::proxies::Proxy;
+use super::refusals::Refusal;
+use super::{delete, new, people, secrets, settings, tabs};
+use crate::admin::application_profile::{
+    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PersonName,
+};
+use crate::admin::console::Frame;
+use crate::admin::console::audit::sample_entries;
+use crate::admin::{AccountPage, ApplicationCredentials, ApplicationView, ConnectionKind, RefusalView};
+use crate::applications::{AccessVerdict, ApplicationFields, RemoteUser, Source, Warning};
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    tab_samples(samples, frame);
+    access::samples(samples, &frame(Page::AdminApplication, Role::Administrator));
+    let mut add = |name: &str, page, view: &dyn Fn(Frame) -> AnyView| {
+        samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
+    };
+    let all = ListQuery::default();
+    add("applications", Page::AdminApplications, &|frame| list_page(frame, &all, vec![forge(), wiki()]));
+    add("applications-none", Page::AdminApplications, &|frame| list_page(frame, &all, Vec::new()));
+    add("application-new", Page::AdminNewApplication, &new::choice_page);
+    add("application-new-proxy", Page::AdminNewProxyApplication, &|frame| {
+        new::proxy_page(frame, Vec::new(), &portal())
+    });
+    add("application-new-openid", Page::AdminNewOpenIdApplication, &|frame| new::openid_page(frame, Vec::new()));
+    add("application-check", Page::AdminCheckAccess, &|frame| check_page(frame, check()));
+    add("application-replace-secret", Page::AdminReplaceSecret, &|frame| secrets::replace_page(frame, &forge()));
+    add("application-remove-secret", Page::AdminRemoveSecret, &|frame| secrets::remove_page(frame, &forge()));
+    add("application-delete", Page::AdminDeleteApplication, &|frame| delete::delete_page(frame, &forge(), admitted()));
+    add("application-credentials", Page::AdminNewOpenIdApplication, &|frame| {
+        let credentials = ApplicationCredentials {
+            id: forge().id,
+            issuer: Some(portal().issuer),
+            client_id: forge().client_id,
+            client_secret: Some("9f".repeat(32).into()),
+            warnings: Vec::new(),
+        };
+        secrets::credentials_page(frame, forge().name, credentials)
+    });
+}
+
+fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let mut add = |name: &str, application, tab, content: &dyn Fn(&Frame, &ApplicationProfile) -> AnyView| {
+        let frame = frame(Page::AdminApplication, Role::Administrator);
+        let start_url = Some("https://app.example.org/".to_owned());
+        let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, admitted: 1 };
+        samples.add(format!("admin-{name}"), frame.page, || {
+            application_page(&frame, &profile, tab, content(&frame, &profile))
+        });
+    };
+    let overview = |frame: &Frame, profile: &ApplicationProfile| {
+        let main = access_column(frame, &profile.application, Access::default());
+        tabs::overview_tab(frame, profile, main, &portal(), refusals())
+    };
+    add("application", forge(), Tab::Overview, &overview);
+    add("application-behind-proxy", wiki(), Tab::Overview, &overview);
+    add("application-people", forge(), Tab::People, &|_, it| people::people_tab(&it.application, "", admitted()));
+    add("application-connection", forge(), Tab::Connection, &|frame, it| {
+        connection_tab(frame, it, &portal(), Proxy::Nginx)
+    });
+    add("application-proxy-files", wiki(), Tab::Connection, &|frame, it| {
+        proxy_tab(frame, it, &portal(), Proxy::Caddy, vec![("Caddyfile", "# The file".to_owned())])
+    });
+    add("application-activity", forge(), Tab::Activity, &|frame, it| {
+        tabs::activity_tab(frame, &it.application.id, Some(sample_entries()), refusals())
+    });
+    add("application-settings", forge(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
+    add("application-read-only", wiki(), Tab::Settings, &|frame, it| settings::settings_tab(frame, &it.application));
+}
+
+fn portal() -> ConnectionSettings {
+    ConnectionSettings {
+        issuer: "https://mfa.example.org".into(),
+        address: ([127, 0, 0, 1], 3000).into(),
+        cookie_domains: vec!["example.org".into()],
+        remote_user: RemoteUser::Id,
+    }
+}
+
+fn forge() -> ApplicationView {
+    ApplicationView {
+        id: "3f".repeat(16),
+        name: "Forge".into(),
+        client_id: Some("3f".repeat(16)),
+        connection: ConnectionKind::OpenId,
+        source: Source::Store,
+        level: 2,
+        last_request_at: Some(at().rfc3339()),
+        warnings: vec![Warning::AdmitsStrangers, Warning::PreviousSecret],
+        settings: ApplicationFields {
+            name: Some("Forge".into()),
+            who: Some(vec!["everyone".into()]),
+            level: Some(2),
+            public: Some(false),
+            redirect_uris: Some(vec!["https://forge.example.org/callback".into()]),
+            ..ApplicationFields::default()
+        },
+    }
+}
+
+fn wiki() -> ApplicationView {
+    ApplicationView {
+        id: "wiki.example.org".into(),
+        name: "wiki.example.org".into(),
+        client_id: None,
+        connection: ConnectionKind::ReverseProxy,
+        source: Source::RulesFile,
+        last_request_at: None,
+        warnings: Vec::new(),
+        settings: ApplicationFields {
+            who: Some(vec!["group:staff".into()]),
+            level: Some(2),
+            hosts: Some(vec!["wiki.example.org".into()]),
+            ..ApplicationFields::default()
+        },
+        ..forge()
+    }
+}
+
+fn ada() -> PersonName {
+    PersonName { id: "AQEBAQEBAQEBAQEBAQEBAQ".into(), name: "Ada Lovelace".into() }
+}
+
+fn admitted() -> AdmittedPeople {
+    let verdict = AccessVerdict::LevelTooLow { level: 2, reachable: 1 };
+    let ada = AdmittedPerson { person: ada(), address: "ada@example.org".into(), is_invited: false, level: 1, verdict };
+    AdmittedPeople { items: vec![ada], next: Some("cursor".into()), total: 51, offset: 0 }
+}
+
+fn refusals() -> Vec<Refusal> {
+    let request = RefusalView {
+        at: at().rfc3339(),
+        account: None,
+        error: "invalid_request".into(),
+        description: "redirect_uri is not registered for this application".into(),
+        level: None,
+        value: Some("https://forge.example.org/".into()),
+    };
+    let of_ada = RefusalView { error: "level_too_low".into(), level: Some(3), value: None, ..request.clone() };
+    vec![Refusal { request: of_ada, person: Some(ada()) }, Refusal { request, person: None }]
+}
+
+fn check() -> Check {
+    let PersonName { id, name } = ada();
+    let claims = [("name".into(), name.as_str().into())].into_iter().collect();
+    let answer = Answer { id, name, is_invited: false, verdict: AccessVerdict::Allowed { level: 2 }, claims };
+    Check {
+        application: forge(),
+        search: "Ada".into(),
+        people: AccountPage::default(),
+        url: None,
+        answer: Some(answer),
+    }
+}

@@ -1,0 +1,119 @@
+//! Showing a new client secret once, replacing one, and removing the previous one.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use super::connection::client_values;
+use super::page::{parents, requested_id, summarize};
+use crate::admin::console::components::{
+    Banner, Bullets, Choice, Confirmation, ConsolePage, CopyValue, Panel, SCRIPTS, application_url,
+};
+use crate::admin::console::{Frame, authorize, done, load};
+use crate::admin::{AdminService, ApplicationCredentials, ApplicationView, Result};
+use crate::applications::{Source, Warning};
+use crate::ui::prelude::*;
+
+const REPLACE: Page = Page::AdminReplaceSecret;
+const REMOVE: Page = Page::AdminRemoveSecret;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(REPLACE, || load(REPLACE, load_question))
+        .page(REMOVE, || load(REMOVE, load_question))
+        .form::<ReplaceSecret>(Page::AdminApplication, &[field!(ReplaceSecret.id)])
+        .with_summary(async |form: ReplaceSecret| summarize(t!("console-app-replace-secret"), &form.id).await)
+        .form::<RemovePreviousSecret>(Page::AdminApplication, &[field!(RemovePreviousSecret.id)])
+        .with_summary(async |form: RemovePreviousSecret| {
+            Ok(summarize(t!("console-app-remove-secret"), &form.id).await?.destructive())
+        })
+}
+
+async fn load_question(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    let application = admin.application(&requested_id()).await?.application;
+    let has_secret = application.source == Source::Store && application.settings.public == Some(false);
+    let has_previous = application.warnings.contains(&Warning::PreviousSecret);
+    Ok(match (frame.page, has_secret, has_previous) {
+        (REPLACE, true, false) => {
+            Reply::page(t!("console-app-replace-secret"), SCRIPTS, replace_page(frame, &application))
+        }
+        (REMOVE, true, true) => Reply::page(t!("console-app-remove-secret"), SCRIPTS, remove_page(frame, &application)),
+        _ => Reply::redirect_to(&application_url(&application.id)),
+    })
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/replace-secret", protocol = HtmlForm)]
+async fn replace_secret(id: Input) -> UiResult {
+    let admin = authorize().await?;
+    // Nothing may fail after the change, because the secret cannot be shown later.
+    let frame = Frame::load(&admin, REPLACE).await?;
+    let name = admin.application(id.text()).await?.application.name;
+    Ok(show_credentials(frame, name, admin.replace_application_secret(id.text()).await?))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
+async fn remove_previous_secret(id: Input) -> UiResult {
+    authorize().await?.remove_previous_secret(id.text()).await?;
+    Ok(done(Page::AdminApplication, t!("console-app-remove-secret", "done")).for_id(id.text()))
+}
+
+pub fn replace_page(frame: Frame, application: &ApplicationView) -> AnyView {
+    let title = t!("console-app-replace-secret-question", name = application.name.as_str());
+    let parents = parents(application);
+    let hidden = vec![(field!(ReplaceSecret.id), application.id.clone())];
+    let cancel = application_url(&application.id);
+    let items = vec![t!("console-app-replace-secret", "both"), t!("console-app-replace-secret", "then")];
+    let label = t!("console-app-replace-secret");
+    view! {
+        <ConsolePage frame title parents>
+            <Confirmation action=ReplaceSecret::PATH hidden label kind=Kind::Filled cancel>
+                <Bullets items />
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn remove_page(frame: Frame, application: &ApplicationView) -> AnyView {
+    let name = application.name.as_str();
+    let title = t!("console-app-remove-secret-question", name = name);
+    let text = t!("console-app-remove-secret-text", name = name);
+    let parents = parents(application);
+    let hidden = vec![(field!(RemovePreviousSecret.id), application.id.clone())];
+    let cancel = application_url(&application.id);
+    let label = t!("console-app-remove-secret");
+    view! {
+        <ConsolePage frame title parents>
+            <Confirmation action=RemovePreviousSecret::PATH hidden label cancel><p>{text}</p></Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Answers a form with the values of the application of this name. A secret is never put into a redirect.
+pub fn show_credentials(frame: Frame, name: String, credentials: ApplicationCredentials) -> Reply {
+    Reply::page(t!("console-app-values"), SCRIPTS, credentials_page(frame, name, credentials))
+}
+
+pub fn credentials_page(frame: Frame, name: String, credentials: ApplicationCredentials) -> AnyView {
+    let ApplicationCredentials { id, issuer, client_secret, warnings, .. } = credentials;
+    let text = if warnings.contains(&Warning::PreviousSecret) {
+        t!("console-app-secret-replaced", name = name.as_str())
+    } else {
+        t!("console-app-added-openid", name = name.as_str())
+    };
+    let href = application_url(&id);
+    let parents = vec![Choice::new(name, &href)];
+    let values = client_values(&issuer.unwrap_or_default(), &id);
+    let value = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
+    let panel = view! {
+        <Panel is_narrow=true is_padded=true>
+            <Banner tone=Tone::Positive>{text}</Banner>
+            {values}
+            <CopyValue id="secret" label=t!("console-app-secret") value />
+            <p class="strong">{t!("console-app-secret", "once")}</p>
+            <div class="actions"><ButtonLink label=t!("console-app-done") href /></div>
+        </Panel>
+    }
+    .into_any();
+    view! { <ConsolePage frame title=t!("console-app-values") parents>{panel}</ConsolePage> }.into_any()
+}

@@ -1,0 +1,162 @@
+//! `/admin/applications/settings`: an application's name and addresses.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use super::fields::{Fields, entries};
+use super::new::client_type;
+use super::page::{Tab, application_page, can_change, requested_id, summarize};
+use crate::admin::console::components::{Banner, Form, Panel, SCRIPTS, Select};
+use crate::admin::console::{Frame, authorize, done, load};
+use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::applications::{Algorithm, ApplicationFields, Source};
+use crate::i18n::time;
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminApplicationSettings;
+
+const FIELDS: [&str; 11] = [
+    field!(Change.id),
+    field!(Change.version),
+    field!(Change.name),
+    field!(Change.description),
+    field!(Change.url),
+    field!(Change.hosts),
+    field!(Change.redirect_uris),
+    field!(Change.allow_http),
+    field!(Change.post_logout_redirect_uris),
+    field!(Change.backchannel_logout_uri),
+    field!(Change.algorithm),
+];
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_settings)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
+}
+
+async fn load_settings(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let profile = admin.application_profile(&requested_id()).await?;
+    if can_change(&frame, &profile.application) {
+        admin.require(ManageAccounts)?;
+    }
+    let content = settings_tab(&frame, &profile.application);
+    Ok(Reply::page(&profile.application.name, SCRIPTS, application_page(&frame, &profile, Tab::Settings, content)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]
+#[allow(clippy::too_many_arguments, reason = "one for each field of the form")]
+async fn change(
+    id: Input,
+    version: Input,
+    name: Input,
+    description: Input,
+    url: Input,
+    hosts: Input,
+    redirect_uris: Input,
+    allow_http: Input,
+    post_logout_redirect_uris: Input,
+    backchannel_logout_uri: Input,
+    algorithm: Input,
+) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(ManageAccounts)?;
+    let saved = admin.application(id.text()).await?.application;
+    // The form sends every setting, so an old one would undo what somebody else has changed.
+    if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {
+        return Err(AdminRefusal::ApplicationChangedMeanwhile.into());
+    }
+    let text = |input: &Input| Some(input.text().to_owned());
+    let common =
+        ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
+    let fields = match saved.connection {
+        ConnectionKind::ReverseProxy => ApplicationFields { hosts: Some(entries(&hosts)), ..common },
+        ConnectionKind::OpenId => ApplicationFields {
+            redirect_uris: Some(entries(&redirect_uris)),
+            allow_http: Some(allow_http.is_checked()),
+            post_logout_redirect_uris: Some(entries(&post_logout_redirect_uris)),
+            backchannel_logout_uri: text(&backchannel_logout_uri),
+            algorithm: text(&algorithm),
+            ..common
+        },
+    };
+    let change = admin.change_application_version(&saved.id, &saved.settings.version(), &fields).await?;
+    let changed = change.application.settings.hosts.unwrap_or_default();
+    let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
+    let removed = removed.map(|host| t!("console-app-host-removed", host = host));
+    let lines: Vec<String> = [t!("console-app-saved")].into_iter().chain(removed).collect();
+    Ok(done(PAGE, lines.join("\n")).for_id(&saved.id))
+}
+
+async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
+    let allows_http = form.allow_http.is_checked().then(|| t!("console-app-allow-http"));
+    Ok(summarize(t!("console-app-save"), &form.id)
+        .await?
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-app-description"), form.description.text())
+        .detail(t!("console-app-start-page"), form.url.text())
+        .detail(t!("console-app-hosts"), form.hosts.text())
+        .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
+        .detail(t!("console-settings"), allows_http.unwrap_or_default())
+        .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
+        .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
+        .detail(t!("console-app-algorithm"), form.algorithm.text()))
+}
+
+/// Returns a hash of the settings, without those of who may open the application, which this form leaves alone.
+fn version_of(settings: &ApplicationFields) -> String {
+    ApplicationFields { who: None, level: None, level_from: None, fresh: None, paths: None, ..settings.clone() }
+        .version()
+}
+
+pub fn settings_tab(frame: &Frame, application: &ApplicationView) -> AnyView {
+    if can_change(frame, application) {
+        return form(frame, application);
+    }
+    let banner = (application.source != Source::Store)
+        .then(|| view! { <Banner tone=Tone::Neutral>{t!("admin-application-read-only")}</Banner> });
+    (banner, facts(&application.settings)).into_any()
+}
+
+fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
+    let saved = &application.settings;
+    let fields = Fields::new(saved, &frame.flash);
+    let version = fields.value(field!(Change.version), Some(&version_of(saved)));
+    let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), version)];
+    let connection = match application.connection {
+        ConnectionKind::ReverseProxy => fields.hosts(t!("console-app-hosts", "hint")),
+        ConnectionKind::OpenId => {
+            let name = field!(Change.algorithm);
+            let options: Vec<_> = Algorithm::ALL.map(|it| (it.name().to_owned(), it.name().to_owned())).into();
+            let chosen = fields.value(name, saved.algorithm.as_deref());
+            let algorithm = view! { <Select name label=t!("console-app-algorithm") options chosen /> };
+            (fields.redirect_uris(), fields.post_logout_uris(), fields.backchannel_uri(), algorithm).into_any()
+        }
+    };
+    let fields = vec![fields.name(), fields.description(), fields.start_page(), connection];
+    view! {
+        <div class="application-form">
+            <Form action=Change::PATH hidden label=t!("console-app-save")>{fields}</Form>
+        </div>
+    }
+    .into_any()
+}
+
+fn facts(settings: &ApplicationFields) -> AnyView {
+    let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
+    let facts = [
+        (t!("console-name"), settings.name.clone()),
+        (t!("console-app-description"), settings.description.clone()),
+        (t!("console-app-start-page"), settings.url.clone()),
+        (t!("console-app-hosts"), list(&settings.hosts)),
+        (t!("console-app-client-type"), settings.public.map(client_type)),
+        (t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
+        (t!("console-app-post-logout-uris"), list(&settings.post_logout_redirect_uris)),
+        (t!("console-app-backchannel-uri"), settings.backchannel_logout_uri.clone()),
+        (t!("console-app-algorithm"), settings.algorithm.clone()),
+        (t!("console-app-scopes", "granted"), list(&settings.scopes)),
+        (t!("console-app-refresh-lifetime"), settings.refresh_lifetime.map(time::duration)),
+    ];
+    let fact = |(name, value): (String, Option<String>)| {
+        value.filter(|value| !value.is_empty()).map(|value| view! { <Fact name><bdi>{value}</bdi></Fact> })
+    };
+    let facts: Vec<_> = facts.into_iter().filter_map(fact).collect();
+    view! { <Panel is_narrow=true is_padded=true><Facts>{facts}</Facts></Panel> }.into_any()
+}

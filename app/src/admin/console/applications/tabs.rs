@@ -1,0 +1,81 @@
+//! `/admin/applications/application`: the tabs that only show an application.
+
+use postern_core::model::Permission::ReadAuditLog;
+
+use super::access::{Access, access_column};
+use super::connection::{connection_panel, connection_tab};
+use super::page::{Tab, application_page, requested_id, warnings};
+use super::people::people_tab;
+use super::proxies::Proxy;
+use super::refusals::{Refusal, load_refusals, refusals_panel};
+use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
+use crate::admin::console::audit::event_list;
+use crate::admin::console::components::{Columns, Panel, SCRIPTS, url};
+use crate::admin::console::{Frame, load};
+use crate::admin::{AdminService, AuditEntry, AuditQuery, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminApplication;
+
+/// How many refusals the overview shows.
+const RECENT_REFUSALS: usize = 4;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_tab))
+}
+
+async fn load_tab(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+    let profile = admin.application_profile(&requested_id()).await?;
+    let id = &profile.application.id;
+    let tab = Tab::from_name(&query("tab").unwrap_or_default());
+    let content = match tab {
+        Tab::Overview | Tab::Settings => {
+            let access = Access::load(&admin, &profile.application).await?;
+            let settings = admin.connection_settings().await?;
+            let refusals = load_refusals(&admin, &profile.refusals, RECENT_REFUSALS).await?;
+            let main = access_column(&frame, &profile.application, access);
+            overview_tab(&frame, &profile, main, &settings, refusals)
+        }
+        Tab::People => {
+            let people = admin.admitted_people(id, query("search"), query("cursor")).await;
+            let people = frame.or_show(people)?.unwrap_or_default();
+            people_tab(&profile.application, &query("search").unwrap_or_default(), people)
+        }
+        Tab::Connection => {
+            let settings = admin.connection_settings().await?;
+            let proxy = Proxy::from_name(&query("proxy").unwrap_or_default());
+            connection_tab(&frame, &profile, &settings, proxy)
+        }
+        Tab::Activity => {
+            let refusals = load_refusals(&admin, &profile.refusals, usize::MAX).await?;
+            let filter = AuditQuery { application: Some(id.clone()), ..AuditQuery::default() };
+            let events =
+                if frame.has(ReadAuditLog) { Some(admin.audit_entries(&filter, None).await?.items) } else { None };
+            activity_tab(&frame, id, events, refusals)
+        }
+    };
+    Ok(Reply::page(&profile.application.name, SCRIPTS, application_page(&frame, &profile, tab, content)))
+}
+
+pub fn overview_tab(
+    frame: &Frame,
+    profile: &ApplicationProfile,
+    main: AnyView,
+    settings: &ConnectionSettings,
+    refusals: Vec<Refusal>,
+) -> AnyView {
+    let application = &profile.application;
+    let all = (!refusals.is_empty()).then(|| Tab::Activity.url(&application.id));
+    let side = (connection_panel(frame, profile, settings), refusals_panel(refusals, all, frame.now)).into_any();
+    view! { {warnings(frame, application)}<Columns side>{main}</Columns> }.into_any()
+}
+
+/// `events` is `None` if the operator may not read the audit log.
+pub fn activity_tab(frame: &Frame, id: &str, events: Option<Vec<AuditEntry>>, refusals: Vec<Refusal>) -> AnyView {
+    let side = refusals_panel(refusals, None, frame.now);
+    let Some(events) = events else { return side };
+    let href = url(Page::AdminAudit, &[("application", id)]);
+    let actions = view! { <ButtonLink label=t!("console-app-open-audit-log") href kind=Kind::Quiet /> }.into_any();
+    let events = event_list(events, frame.now);
+    view! { <Columns side><Panel title=t!("console-app-events") actions>{events}</Panel></Columns> }.into_any()
+}

@@ -1,0 +1,26 @@
+//! The URLs of the console's pages.
+
+use std::fmt::Display;
+
+use url::form_urlencoded::Serializer;
+
+use crate::ui::path::Page;
+
+/// Returns a path with those parameters that are not empty.
+pub fn url(path: impl Display, parameters: &[(&str, &str)]) -> String {
+    let given = parameters.iter().filter(|(_, value)| !value.is_empty());
+    let query = Serializer::new(String::new()).extend_pairs(given).finish();
+    if query.is_empty() { path.to_string() } else { format!("{path}?{query}") }
+}
+
+pub fn person_url(id: &str) -> String {
+    url(Page::AdminPerson, &[("id", id)])
+}
+
+pub fn group_url(id: &str) -> String {
+    url(Page::AdminGroup, &[("id", id)])
+}
+
+pub fn application_url(id: &str) -> String {
+    url(Page::AdminApplication, &[("id", id)])
+}

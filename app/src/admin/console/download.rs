@@ -1,0 +1,31 @@
+//! Streams files, which a page loader cannot.
+
+use axum::response::{IntoResponse, Redirect, Response};
+use http::request::Parts;
+
+use super::authorize_session;
+use crate::admin::{AdminService, Authorizer, Result, UseCaseError};
+use crate::session::{ActiveSession, NoSession, StartSession};
+use crate::ui::{Site, error_reply};
+
+/// Responds to an operator with `file`. If that is refused, redirects to the URL `page`, which says why.
+pub async fn download<F: Future<Output = Result<Response>>>(
+    authorizer: &Authorizer,
+    site: &Site,
+    request: &Parts,
+    page: &str,
+    file: impl FnOnce(AdminService) -> F,
+) -> Response {
+    let path = request.uri.path();
+    let session = match ActiveSession::extract(request, StartSession::Never).await {
+        Ok(session) => session,
+        Err(NoSession::Missing | NoSession::SignedOut) => return Redirect::to(page).into_response(),
+        Err(NoSession::Failed(error)) => return error_reply(&error, site, path).into_response(),
+    };
+    let admin = authorize_session(authorizer, &session.context, session.state.as_deref()).await;
+    match async { file(admin?).await }.await {
+        Ok(response) => response,
+        Err(UseCaseError::Refused(_)) => Redirect::to(page).into_response(),
+        Err(UseCaseError::InternalError(error)) => error_reply(&error.into(), site, path).into_response(),
+    }
+}

@@ -1,0 +1,127 @@
+//! A group, with its members and the applications that it opens.
+
+use postern_core::model::Permission::{ManageAccounts, ManageRoles};
+
+use super::{application_list, members_of, requested_group};
+use crate::admin::console::components::{
+    Choice, Column, Columns, ConsolePage, Empty, Filters, Pager, Panel, PersonLink, Place, SCRIPTS, Search, Status,
+    Table, url,
+};
+use crate::admin::console::{Frame, load};
+use crate::admin::{
+    AccountPage, AccountState, AccountSummary, AdminService, GroupApplication, GroupDetails, GroupView, Result,
+};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminGroup;
+
+/// A page of the members that match a search.
+pub struct Members {
+    pub search: String,
+    pub is_first_page: bool,
+    pub people: AccountPage,
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+    let details = requested_group(&admin).await?;
+    let search = query("search").unwrap_or_default();
+    let cursor = query("cursor");
+    let is_first_page = cursor.is_none();
+    let people = frame.or_show(members_of(&admin, &details.name, &search, cursor).await)?.unwrap_or_default();
+    let title = details.group.name.clone();
+    Ok(Reply::page(title, SCRIPTS, view(frame, details, Members { search, is_first_page, people })))
+}
+
+pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails, members: Members) -> AnyView {
+    let actions = frame.has(ManageAccounts).then(|| actions(&group.id)).into_any();
+    let count = t!("console-group-member-count", count = group.members);
+    let description = group.description.clone().map(|text| view! { <bdi>{text}</bdi>" · " });
+    let lede = view! { {description}<span class="one-line">{count}</span> }.into_any();
+    let side = applications_panel(applications);
+    let members = if group.members == 0 {
+        view! { <Panel><Empty icon=IconName::Users title=t!("console-group-no-members") /></Panel> }.into_any()
+    } else {
+        member_list(&frame, &group, members)
+    };
+    view! { <ConsolePage frame title=group.name lede actions><Columns side>{members}</Columns></ConsolePage> }
+        .into_any()
+}
+
+fn actions(id: &str) -> AnyView {
+    let href = |page: Page| url(page, &[("id", id)]);
+    view! {
+        <ButtonLink label=t!("console-edit") href=href(Page::AdminEditGroup) kind=Kind::Outlined />
+        <ButtonLink label=t!("console-group-delete") href=href(Page::AdminDeleteGroup) kind=Kind::Danger />
+        <ButtonLink label=t!("console-group-add-people") href=href(Page::AdminAddMembers) icon=IconName::Plus />
+    }
+    .into_any()
+}
+
+fn applications_panel(applications: Vec<GroupApplication>) -> AnyView {
+    let is_padded = applications.is_empty();
+    let content = if applications.is_empty() {
+        view! { <p class="quiet">{t!("console-group-opens-nothing")}</p> }.into_any()
+    } else {
+        application_list(applications)
+    };
+    view! { <Panel title=t!("console-group-opens") is_padded>{content}</Panel> }.into_any()
+}
+
+fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page, people }: Members) -> AnyView {
+    let first = (!is_first_page).then(|| url(PAGE, &[("id", &group.id), ("search", &search)]));
+    let next = people.next.map(|cursor| {
+        Choice::new(t!("console-next"), url(PAGE, &[("id", &group.id), ("search", &search), ("cursor", &cursor)]))
+    });
+    let summary = t!("console-group-member-count", count = people.total);
+    let pager = (first.is_some() || next.is_some()).then(|| view! { <Pager summary first next /> });
+    let mut columns = vec![
+        Column::new(t!("console-name"), Place::FirstLine),
+        Column::new(t!("console-group-member-email"), Place::SecondLine),
+        Column::new(t!("console-group-member-status"), Place::End),
+    ];
+    columns.extend(frame.has(ManageAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
+    let rows: Vec<_> = people.items.into_iter().map(|person| row(frame, group, person)).collect();
+    let table = if rows.is_empty() {
+        view! { <Empty icon=IconName::Search title=t!("console-picker-nobody") /> }.into_any()
+    } else {
+        view! { <Table columns rows /> }.into_any()
+    };
+    let hidden = vec![("id", group.id.clone())];
+    let in_list = url(Page::AdminPeople, &[("group", &group.name)]);
+    let actions = view! { <ButtonLink label=t!("console-group-in-people") href=in_list kind=Kind::Quiet /> }.into_any();
+    view! {
+        <Filters><Search page=PAGE label=t!("console-picker-search") value=search hidden /></Filters>
+        <Panel title=t!("console-group-members") actions>{table}</Panel>
+        {pager}
+    }
+    .into_any()
+}
+
+fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView> {
+    let name = person.display_name.unwrap_or(person.user_name);
+    let may_remove = frame.has(ManageAccounts) && (person.role.is_none() || frame.has(ManageRoles));
+    let remove = may_remove.then(|| {
+        let parameters = [("action", "remove-group"), ("to", &group.name), ("person", &person.id), ("from", &group.id)];
+        let href = url(Page::AdminBulkAction, &parameters);
+        let described = t!("console-group-remove", "described", name = name.as_str());
+        view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
+    });
+    let status = match person.state {
+        AccountState::Invited => view! { <Badge text=t!("console-picker-invited") tone=Tone::Warning /> }.into_any(),
+        AccountState::Active => {
+            view! { <Status text=t!("console-group-member-active") tone=Tone::Positive /> }.into_any()
+        }
+        AccountState::Disabled => view! { <Badge text=t!("console-picker-disabled") /> }.into_any(),
+    };
+    let is_invited = person.state == AccountState::Invited;
+    vec![
+        view! { <PersonLink id=person.id name is_invited /> }.into_any(),
+        view! { <bdi>{person.address.address}</bdi> }.into_any(),
+        status,
+        remove.into_any(),
+    ]
+}

@@ -1,0 +1,126 @@
+//! Creating a group, and changing its name or description.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use super::{parents, requested_group};
+use crate::admin::console::components::{Banner, ConsolePage, Form, Panel, SCRIPTS, group_url};
+use crate::admin::console::{Frame, action_summary, authorize, done, load};
+use crate::admin::{AdminRefusal, AdminService, GroupDetails, GroupFields, Result};
+use crate::ui::prelude::*;
+
+const NEW: Page = Page::AdminNewGroup;
+const EDIT: Page = Page::AdminEditGroup;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(NEW, || load(NEW, load_new))
+        .page(EDIT, || load(EDIT, load_edit))
+        .form::<CreateGroup>(NEW, &[field!(CreateGroup.name), field!(CreateGroup.description)])
+        .with_summary(summarize_create)
+        .form::<ChangeGroup>(EDIT, &[field!(ChangeGroup.id), field!(ChangeGroup.name), field!(ChangeGroup.description)])
+        .with_summary(summarize_change)
+}
+
+async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-new-group"), SCRIPTS, new_view(frame)))
+}
+
+async fn load_edit(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-edit-group"), SCRIPTS, edit_view(frame, requested_group(&admin).await?)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]
+async fn create_group(name: Input, description: Input) -> UiResult {
+    let group = authorize().await?.create_group(&fields(&name, &description)).await?;
+    Ok(done(Page::AdminGroup, t!("console-group-created", name = group.name)).for_id(&group.id))
+}
+
+async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-create-group"))
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-group-description"), form.description.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
+async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(ManageAccounts)?;
+    let old = admin.group(id.text()).await?.name;
+    let group = admin.change_group(&old, &fields(&name, &description)).await?;
+    let outcome = if group.name == old.as_str() {
+        t!("console-group-saved", name = group.name)
+    } else {
+        t!("console-group-renamed", old = old.as_str(), name = group.name)
+    };
+    Ok(done(Page::AdminGroup, outcome).for_id(&group.id))
+}
+
+async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
+    let current = authorize().await?.group(form.id.text()).await?;
+    Ok(action_summary(t!("console-edit-group"))
+        .detail(t!("console-group"), current.name)
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("console-group-description"), form.description.text()))
+}
+
+fn fields(name: &Input, description: &Input) -> GroupFields {
+    GroupFields { name: Some(name.text().to_owned()), description: Some(description.text().to_owned()) }
+}
+
+pub fn new_view(frame: Frame) -> AnyView {
+    let fields = (name_field(&frame, ""), description_field(&frame, ""));
+    view! {
+        <ConsolePage frame title=t!("console-new-group")>
+            <Panel is_narrow=true is_padded=true>
+                <Form action=CreateGroup::PATH label=t!("console-create-group") cancel=Page::AdminGroups.path()>
+                    {fields}
+                </Form>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDetails) -> AnyView {
+    let mut hidden = vec![(field!(ChangeGroup.id), group.id.clone())];
+    let name = if is_in_file {
+        hidden.push((field!(ChangeGroup.name), group.name.clone()));
+        view! { <Banner tone=Tone::Neutral>{t!("console-group-in-file")}</Banner> }.into_any()
+    } else {
+        let warning = view! { <Banner tone=Tone::Warning>{t!("console-group-rename-warning")}</Banner> };
+        (name_field(&frame, &group.name), warning).into_any()
+    };
+    let description = description_field(&frame, group.description.as_deref().unwrap_or_default());
+    let cancel = group_url(&group.id);
+    let parents = parents(&group);
+    view! {
+        <ConsolePage frame title=t!("console-edit-group") parents>
+            <Panel is_narrow=true is_padded=true>
+                <Form action=ChangeGroup::PATH hidden label=t!("console-save") cancel>{name}{description}</Form>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn name_field(frame: &Frame, current: &str) -> AnyView {
+    let name = field!(ChangeGroup.name);
+    let value = frame.flash.echoed(name).unwrap_or(current).to_owned();
+    let refused = matches!(
+        frame.flash.refusal_as::<AdminRefusal>(),
+        Some(AdminRefusal::InvalidGroup(_) | AdminRefusal::GroupNameTaken(_) | AdminRefusal::GroupInFile(_))
+    );
+    let hint = t!("console-group-name-hint");
+    view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
+}
+
+fn description_field(frame: &Frame, current: &str) -> AnyView {
+    let name = field!(ChangeGroup.description);
+    let value = frame.flash.echoed(name).unwrap_or(current).to_owned();
+    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::invalid(name));
+    let label = t!("console-group-description", "optional");
+    view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
+        .into_any()
+}

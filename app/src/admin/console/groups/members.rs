@@ -1,0 +1,67 @@
+//! Choosing people to add to a group. The bulk action of the list of people then confirms and adds them.
+
+use postern_core::model::Permission::{ManageAccounts, ManageRoles};
+
+use super::{parents, requested_group};
+use crate::admin::console::components::{
+    ConsolePage, Filters, Hidden, Panel, PersonPicker, SCRIPTS, Search, find_people, group_url,
+};
+use crate::admin::console::{Frame, load};
+use crate::admin::{AccountPage, AccountSummary, AdminService, GroupDetails, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminAddMembers;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    let details = requested_group(&admin).await?;
+    let search = query("search").unwrap_or_default();
+    let people = find_people(&admin, &search).await?;
+    Ok(Reply::page(t!("console-group-add-people"), SCRIPTS, view(frame, details, search, people)))
+}
+
+pub fn view(
+    frame: Frame,
+    GroupDetails { name, group, .. }: GroupDetails,
+    search: String,
+    people: AccountPage,
+) -> AnyView {
+    let obstacle = |person: &AccountSummary| {
+        let reason = if person.groups.contains(&name) {
+            t!("console-group-already-member")
+        } else if person.role.is_some() && !frame.has(ManageRoles) {
+            t!("console-picker-has-role")
+        } else {
+            return None;
+        };
+        Some((person.id.clone(), reason))
+    };
+    let unavailable = people.items.iter().filter_map(obstacle).collect();
+    let fields = vec![("action", "add-group".to_owned()), ("to", group.name.clone()), ("from", group.id.clone())];
+    let form = view! {
+        <form method="get" action=Page::AdminBulkAction.path() class="form" novalidate=true>
+            <Hidden fields />
+            <PersonPicker name="person" legend=t!("console-people") people unavailable is_multiple=true />
+            <div class="actions">
+                <Submit label=t!("console-group-continue") />
+                <ButtonLink label=t!("console-cancel") href=group_url(&group.id) kind=Kind::Outlined />
+            </div>
+        </form>
+    }
+    .into_any();
+    let parents = parents(&group);
+    let hidden = vec![("id", group.id)];
+    view! {
+        <ConsolePage frame title=t!("console-group-add-people") parents>
+            <Panel is_narrow=true is_padded=true>
+                <Filters><Search page=PAGE label=t!("console-picker-search") value=search hidden /></Filters>
+                {form}
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}

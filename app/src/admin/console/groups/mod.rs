@@ -1,0 +1,56 @@
+//! `/admin/groups`: groups, their members, and the applications that they open.
+
+mod delete;
+mod details;
+mod edit;
+mod list;
+mod members;
+#[cfg(test)]
+pub mod samples;
+
+use postern_core::model::GroupName;
+
+use super::components::{ApplicationLink, Choice, Item, Items, group_url, level_name};
+use crate::admin::{AccountPage, AccountQuery, AdminService, GroupApplication, GroupDetails, GroupView, Result};
+use crate::ui::prelude::*;
+use crate::users::AccountOrder;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([list::routes(), details::routes(), edit::routes(), members::routes(), delete::routes()])
+}
+
+/// Returns the group that the URL of the page names.
+async fn requested_group(admin: &AdminService) -> Result<GroupDetails> {
+    admin.group(&query("id").unwrap_or_default()).await
+}
+
+/// Returns a page of the members of a group, by name.
+async fn members_of(
+    admin: &AdminService,
+    group: &GroupName,
+    search: &str,
+    cursor: Option<String>,
+) -> Result<AccountPage> {
+    let filter = AccountQuery {
+        search: Some(search.to_owned()),
+        group: Some(group.to_string()),
+        sort: Some(AccountOrder::Name.name().to_owned()),
+        ..AccountQuery::default()
+    };
+    admin.accounts(&filter, cursor).await
+}
+
+/// Returns the breadcrumb of a page that changes a group.
+fn parents(group: &GroupView) -> Vec<Choice> {
+    vec![Choice::new(&group.name, group_url(&group.id))]
+}
+
+fn application_list(applications: Vec<GroupApplication>) -> AnyView {
+    let item = |GroupApplication { id, name, level }| {
+        let title = view! { <ApplicationLink id name /> }.into_any();
+        let access = level.map_or_else(|| t!("console-group-some-paths"), level_name);
+        view! { <Item title><span class="hint">{access}</span></Item> }
+    };
+    let items = applications.into_iter().map(item).collect_view();
+    view! { <div class="group-applications"><Items>{items}</Items></div> }.into_any()
+}

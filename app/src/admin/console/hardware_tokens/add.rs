@@ -1,0 +1,131 @@
+//! Adding tokens to the inventory: from a key file, or one at a time.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use crate::admin::console::components::{ConsolePage, FileField, Form, Panel, SCRIPTS, Select};
+use crate::admin::console::{Frame, MAX_LISTED, authorize, done, load};
+use crate::admin::{AdminRefusal, AdminService, Result};
+use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
+use crate::import::FileProblem;
+use crate::ui::prelude::*;
+
+const LIST: Page = Page::AdminHardwareTokens;
+const IMPORT: Page = Page::AdminImportTokens;
+const NEW: Page = Page::AdminNewToken;
+
+pub fn routes() -> Routes {
+    let echoed =
+        [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
+    Routes::new()
+        .page(IMPORT, || load(IMPORT, load_import))
+        .page(NEW, || load(NEW, load_new))
+        .upload_form::<Import>(IMPORT, &[])
+        .form::<Add>(NEW, &echoed)
+}
+
+async fn load_import(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-import-tokens"), SCRIPTS, import_view(frame)))
+}
+
+async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-add-token"), SCRIPTS, new_view(frame)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/import", protocol = HtmlForm)]
+async fn import(file: Input, password: Input) -> UiResult {
+    let file = file.text().to_owned().into();
+    let password = password.text().to_owned().into();
+    Ok(done(LIST, authorize().await?.import_tokens(file, password).await?.describe(MAX_LISTED)))
+}
+
+/// `kind` is `hotp`, or `totp-` and the period.
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
+async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(ManageAccounts)?;
+    let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
+    let mut kind = kind.text().split('-');
+    let fields = SeedFields {
+        serial: serial.text(),
+        seed: encoding.decode(seed.text()),
+        kind: kind.next(),
+        algorithm: algorithm.optional(),
+        digits: digits.optional(),
+        period: kind.next(),
+        counter: None,
+    };
+    let token = fields.validate().map_err(|reason| AdminRefusal::from(vec![FileProblem::new("", reason)]))?;
+    let serial = token.serial.clone();
+    let report = admin.add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
+    if !report.skipped.is_empty() {
+        return Err(AdminRefusal::from(report.skipped).into());
+    }
+    let outcome = if report.imported == 0 {
+        t!("console-add-token", "known", serial = serial)
+    } else {
+        t!("console-add-token", "done", serial = serial)
+    };
+    Ok(done(LIST, outcome))
+}
+
+pub fn import_view(frame: Frame) -> AnyView {
+    let fields = view! {
+        <FileField name=field!(Import.file) label=t!("console-key-file") hint=t!("console-key-file", "hint") />
+        <TextField
+            label=t!("console-key-file-password")
+            name=field!(Import.password)
+            kind="password"
+            autocomplete="off"
+            hint=t!("console-key-file-password", "hint")
+            presence=Presence::Optional
+        />
+    };
+    form_page(
+        frame,
+        t!("console-import-tokens"),
+        Import::PATH,
+        t!("console-import-tokens", "submit"),
+        fields.into_any(),
+    )
+}
+
+pub fn new_view(frame: Frame) -> AnyView {
+    let select = |name: &'static str, label: String, options: Vec<(&str, String)>| {
+        let options = options.into_iter().map(|(value, label)| (value.to_owned(), label)).collect();
+        view! { <Select name label options chosen=frame.echoed(Add::PATH, name) /> }.into_any()
+    };
+    let plain = |values: &[&'static str]| values.iter().map(|value| (*value, (*value).to_owned())).collect();
+    let time_based = |seconds: u8| t!("console-token-totp", seconds = seconds);
+    let encodings = vec![("base32", "Base32".to_owned()), ("hex", t!("console-token-hex"))];
+    let kinds = vec![("totp-30", time_based(30)), ("totp-60", time_based(60)), ("hotp", t!("console-token-hotp"))];
+    let settings = [
+        select(field!(Add.encoding), t!("console-token-seed-encoding"), encodings),
+        select(field!(Add.kind), t!("console-token-type"), kinds),
+        select(field!(Add.algorithm), t!("console-token-algorithm"), plain(&["SHA1", "SHA256", "SHA512"])),
+        select(field!(Add.digits), t!("console-token-digits"), plain(&["6", "8"])),
+    ];
+    let serial = frame.echoed(Add::PATH, field!(Add.serial));
+    let fields = view! {
+        <TextField label=t!("console-token-serial") name=field!(Add.serial) value=serial autocomplete="off" />
+        <TextField
+            label=t!("console-token-seed")
+            name=field!(Add.seed)
+            hint=t!("console-token-seed-hint")
+            autocomplete="off"
+            mono=true
+        />
+        <div class="field-pairs">{settings}</div>
+    };
+    form_page(frame, t!("console-add-token"), Add::PATH, t!("console-add-token", "submit"), fields.into_any())
+}
+
+fn form_page(frame: Frame, title: String, action: &'static str, label: String, fields: AnyView) -> AnyView {
+    view! {
+        <ConsolePage frame title>
+            <Panel is_narrow=true is_padded=true><Form action label cancel=LIST.path()>{fields}</Form></Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}

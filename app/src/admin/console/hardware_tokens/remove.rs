@@ -1,0 +1,114 @@
+//! Taking a token back from its assignee, and deleting one from the inventory.
+
+use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+
+use crate::admin::console::components::{Banner, Confirmation, ConsolePage, PersonLink, SCRIPTS, url};
+use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, load};
+use crate::admin::{AdminService, Result, TokenAssignee};
+use crate::ui::prelude::*;
+
+const LIST: Page = Page::AdminHardwareTokens;
+const TAKE_BACK: Page = Page::AdminTakeBackToken;
+const DELETE: Page = Page::AdminDeleteToken;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(TAKE_BACK, || load(TAKE_BACK, load_take_back))
+        .page(DELETE, || load(DELETE, load_delete))
+        .form::<TakeBack>(LIST, &[field!(TakeBack.serial), field!(TakeBack.account)])
+        .with_summary(summarize_take_back)
+        .form::<DeleteToken>(LIST, &[field!(DeleteToken.serial)])
+        .with_summary(summarize_delete)
+}
+
+async fn load_take_back(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(SupportAccounts)?;
+    let token = admin.hardware_token(&query("id").unwrap_or_default()).await?;
+    let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
+    if assignee.has_role {
+        admin.require(ManageRoles)?;
+    }
+    Ok(Reply::page(t!("console-take-back-token", "submit"), SCRIPTS, take_back_view(frame, token.serial, assignee)))
+}
+
+async fn load_delete(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    let token = admin.hardware_token(&query("id").unwrap_or_default()).await?;
+    if token.assignee.is_some() {
+        return Ok(show_in_list(&token.serial));
+    }
+    Ok(Reply::page(t!("console-delete-token"), SCRIPTS, delete_view(frame, token.serial, token.was_used)))
+}
+
+/// Redirects to the present state of a token that has changed since the list was shown.
+fn show_in_list(serial: &str) -> Reply {
+    Reply::redirect_to(&url(LIST, &[("search", serial)]))
+}
+
+/// `account` is the assignee whom the confirmation has named.
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
+async fn take_back(serial: Input, account: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(SupportAccounts)?;
+    let person = admin.account(&account.text()).await?;
+    admin.take_back_token(serial.text(), &person.id).await?;
+    let name = person.display_name.unwrap_or(person.user_name);
+    Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
+}
+
+async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
+    let account = authorize().await?.account(&form.account.text()).await?;
+    Ok(action_summary(t!("console-take-back-token", "submit"))
+        .detail(t!("console-token-serial"), form.serial.text())
+        .detail(t!("console-token-person"), describe_account(&account))
+        .destructive())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm)]
+async fn delete_token(serial: Input) -> UiResult {
+    authorize().await?.delete_hardware_token(serial.text()).await?;
+    Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
+}
+
+async fn summarize_delete(form: DeleteToken) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-delete-token")).detail(t!("console-token-serial"), form.serial.text()).destructive())
+}
+
+pub fn take_back_view(frame: Frame, serial: String, assignee: TokenAssignee) -> AnyView {
+    let TokenAssignee { id, name, is_invited, has_confirmed, has_other_factor, .. } = assignee;
+    let title = t!("console-take-back-token", "question", serial = serial.as_str());
+    let effect = if has_confirmed {
+        t!("console-take-back-token", "confirmed")
+    } else {
+        t!("console-take-back-token", "unconfirmed")
+    };
+    let warning = (has_confirmed && !has_other_factor)
+        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-take-back-token", "only")}</Banner> });
+    let hidden = vec![(field!(TakeBack.serial), serial), (field!(TakeBack.account), id.clone())];
+    let label = t!("console-take-back-token", "submit");
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=TakeBack::PATH hidden label cancel=LIST.path()>
+                <p><PersonLink id name is_invited /></p>
+                <p>{effect}</p>
+                {warning}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+pub fn delete_view(frame: Frame, serial: String, was_used: bool) -> AnyView {
+    let title = t!("console-delete-token", "question", serial = serial.as_str());
+    let warning = was_used.then(|| view! { <Banner tone=Tone::Warning>{t!("console-delete-token", "used")}</Banner> });
+    let hidden = vec![(field!(DeleteToken.serial), serial)];
+    view! {
+        <ConsolePage frame title>
+            <Confirmation action=DeleteToken::PATH hidden label=t!("console-delete-token") cancel=LIST.path()>
+                <p>{t!("console-delete-token", "text")}</p>
+                {warning}
+            </Confirmation>
+        </ConsolePage>
+    }
+    .into_any()
+}

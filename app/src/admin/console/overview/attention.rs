@@ -1,0 +1,161 @@
+//! What needs attention, the most urgent first. A problem has at most one action, which depends on the role.
+
+use postern_core::model::Permission;
+
+use super::super::Frame;
+use super::super::components::{Choice, Empty, Item, Items, Panel, person_url, url};
+use super::Report;
+use super::figures::people_url;
+use crate::admin::email::RejectedInvitations;
+use crate::admin::overview::{Administrators, Overview};
+use crate::admin::status_api::BackupStatus;
+use crate::i18n::{self, Message};
+use crate::ui::prelude::*;
+use crate::users::AccountStatus;
+
+struct Problem {
+    icon: IconName,
+    tone: Tone,
+    message: Message,
+    action: Option<Choice>,
+}
+
+pub fn panel(frame: &Frame, report: &Report) -> AnyView {
+    let problems = [
+        store(report),
+        mail_server(report),
+        rejected_invitations(frame, &report.rejected),
+        not_enrolled(frame, &report.overview),
+        single_administrator(frame, &report.overview.administrators),
+        report.backups.and_then(old_backup),
+        full_audit_log(frame, report),
+    ];
+    let items: Vec<_> = problems.into_iter().flatten().map(item).collect();
+    let title = t!("console-attention");
+    if items.is_empty() {
+        return view! { <Panel title><Empty icon=IconName::Check title=t!("console-attention", "none") /></Panel> }
+            .into_any();
+    }
+    let note = view! { <Badge text=items.len().to_string() tone=Tone::Warning /> }.into_any();
+    view! { <Panel title note><Items>{items}</Items></Panel> }.into_any()
+}
+
+fn item(Problem { icon, tone, message: Message { title, text }, action }: Problem) -> AnyView {
+    let title = title.into_any();
+    let action = action.map(|Choice { label, href, .. }| view! { <a href=href>{label}</a> });
+    let facts = view! { <p>{text}</p>{action} }.into_any();
+    view! { <Item icon tone title facts /> }.into_any()
+}
+
+fn store(report: &Report) -> Option<Problem> {
+    (!report.is_store_up).then(|| Problem {
+        icon: IconName::Database,
+        tone: Tone::Negative,
+        message: message!("console-problem-store"),
+        action: None,
+    })
+}
+
+fn mail_server(report: &Report) -> Option<Problem> {
+    (!report.is_mail_up).then(|| Problem {
+        icon: IconName::Mail,
+        tone: Tone::Negative,
+        message: message!("console-problem-mail"),
+        action: Some(Choice::new(t!("console-problem-mail", "action"), Page::AdminSettings.path())),
+    })
+}
+
+fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option<Problem> {
+    let first = rejected.first.first()?;
+    let action = match rejected.count {
+        1 if frame.has(Permission::ManageAccounts) => {
+            Choice::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
+        }
+        1 => Choice::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
+        _ => Choice::new(t!("console-overview-show-people"), people_url(AccountStatus::Rejected)),
+    };
+    let count = rejected.count;
+    let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
+    Some(Problem {
+        icon: IconName::Mail,
+        tone: Tone::Negative,
+        message: Message::new(
+            t!("console-problem-rejected", count = count, number = i18n::number(count)),
+            some_of(&addresses, count),
+        ),
+        action: Some(action),
+    })
+}
+
+fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
+    let count = overview.coverage.not_enrolled;
+    let status = AccountStatus::NotEnrolled;
+    let action = if frame.has(Permission::SupportAccounts) {
+        let href = url(Page::AdminBulkAction, &[("action", "remind"), ("status", status.name()), ("all", "yes")]);
+        Choice::new(t!("console-problem-not-enrolled", "action"), href)
+    } else {
+        Choice::new(t!("console-overview-show-people"), people_url(status))
+    };
+    (count > 0).then(|| Problem {
+        icon: IconName::User,
+        tone: Tone::Warning,
+        message: Message::new(
+            t!("console-problem-not-enrolled", count = count, number = i18n::number(count)),
+            some_of(&overview.not_enrolled, count),
+        ),
+        action: Some(action),
+    })
+}
+
+fn single_administrator(frame: &Frame, administrators: &Administrators) -> Option<Problem> {
+    let (text, action) = match &administrators.without_key {
+        Some((id, name)) => (
+            t!("console-problem-administrator", "unconfirmed", name = name.as_str()),
+            Choice::new(t!("console-problem-administrator", "confirm"), person_url(&id.to_string())),
+        ),
+        None => (
+            t!("console-problem-administrator", "text"),
+            Choice::new(t!("console-problem-administrator", "choose"), people_url(AccountStatus::Active)),
+        ),
+    };
+    (administrators.with_key == 1).then(|| Problem {
+        icon: IconName::Key,
+        tone: Tone::Warning,
+        message: Message::new(t!("console-problem-administrator"), text),
+        action: frame.has(Permission::ManageRoles).then_some(action),
+    })
+}
+
+fn old_backup(status: BackupStatus) -> Option<Problem> {
+    let title = match status.age.map(|age| age.as_secs() / 3_600) {
+        Some(_) if !status.is_overdue() => return None,
+        Some(hours @ ..48) => t!("console-problem-backup", "hours", count = hours),
+        Some(hours) => t!("console-problem-backup", "days", count = hours / 24),
+        None => t!("console-problem-backup"),
+    };
+    let message = Message::new(title, t!("console-problem-backup", "text"));
+    Some(Problem { icon: IconName::Database, tone: Tone::Warning, message, action: None })
+}
+
+fn full_audit_log(frame: &Frame, report: &Report) -> Option<Problem> {
+    let usage = report.overview.audit_usage;
+    usage.warning(report.store_memory)?;
+    let text = if usage.is_limited_by_store(report.store_memory) {
+        t!("console-problem-audit-log", "redis")
+    } else {
+        t!("console-problem-audit-log", "text")
+    };
+    let action = Choice::new(t!("console-problem-audit-log", "action"), Page::AdminAudit.path());
+    Some(Problem {
+        icon: IconName::FileText,
+        tone: Tone::Warning,
+        message: Message::new(t!("console-problem-audit-log"), text),
+        action: frame.has(Permission::ReadAuditLog).then_some(action),
+    })
+}
+
+/// Lists the first `names` of `total` people, and counts the others.
+fn some_of(names: &[String], total: usize) -> String {
+    let others = total.saturating_sub(names.len());
+    t!("console-some-people", names = names.join(", "), count = others, number = i18n::number(others))
+}

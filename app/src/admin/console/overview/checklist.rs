@@ -1,0 +1,90 @@
+//! The steps of setting up a portal.
+
+use postern_core::model::Permission;
+
+use super::super::{Frame, action_summary, authorize, done};
+use super::Report;
+use super::figures::people_url;
+use crate::ui::prelude::*;
+use crate::users::AccountStatus;
+
+struct Step {
+    label: String,
+    is_done: bool,
+    /// The page on which it is done. `None` if that takes a change to the configuration.
+    href: Option<String>,
+}
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .form::<HideChecklist>(Page::Admin, &[])
+        .with_summary(async |_: HideChecklist| Ok(action_summary(t!("console-hide-checklist"))))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm)]
+async fn hide_checklist() -> UiResult {
+    authorize().await?.hide_checklist().await?;
+    Ok(done(Page::Admin, t!("console-checklist-hidden")))
+}
+
+fn steps(frame: &Frame, report: &Report) -> Vec<Step> {
+    let step = |label, is_done, page: Page| Step { label, is_done, href: Some(page.path().to_owned()) };
+    let mut steps = vec![
+        step(t!("console-step-test-email"), report.mail.tested_at.is_some(), Page::AdminSettings),
+        step(t!("console-step-application"), frame.totals.applications > 0, Page::AdminNewApplication),
+        step(t!("console-step-invite"), frame.totals.people > 1, Page::AdminInvite),
+    ];
+    if frame.has(Permission::ManageRoles) {
+        steps.push(Step {
+            label: t!("console-step-administrator"),
+            is_done: report.overview.administrators.with_key > 1,
+            href: Some(people_url(AccountStatus::Active)),
+        });
+    }
+    steps.push(Step { label: t!("console-step-backups"), is_done: report.backups.is_some(), href: None });
+    steps
+}
+
+/// Renders the checklist for administrators, until it is done or hidden.
+pub fn view(frame: &Frame, report: &Report) -> Option<AnyView> {
+    if report.overview.is_checklist_hidden || !frame.has(Permission::ManageAccounts) {
+        return None;
+    }
+    let steps = steps(frame, report);
+    let current = steps.iter().position(|step| !step.is_done)?;
+    let done = steps.iter().filter(|step| step.is_done).count();
+    let progress = t!("console-steps-done", done = done, total = steps.len());
+    let hint =
+        steps[current].href.is_none().then(|| view! { <p class="hint">{t!("console-step-backups", "hint")}</p> });
+    let items = steps.into_iter().enumerate().map(|(index, step)| item(step, index + 1, index == current));
+    let checklist = view! {
+        <section class="checklist">
+            <div class="section-header">
+                <h2>{t!("console-finish-setting-up")}</h2>
+                <span class="quiet">{progress}</span>
+                <PostForm action=HideChecklist::PATH class="actions">
+                    <button type="submit" class="icon-button" aria-label=t!("console-hide-checklist")>
+                        <Icon name=IconName::Close />
+                    </button>
+                </PostForm>
+            </div>
+            <ol>{items.collect_view()}</ol>
+            {hint}
+        </section>
+    };
+    Some(checklist.into_any())
+}
+
+fn item(Step { label, is_done, href }: Step, number: usize, is_current: bool) -> AnyView {
+    let mark = if is_done {
+        view! { <span class="step-mark" role="img" aria-label=t!("admin-done")><Icon name=IconName::Check /></span> }
+            .into_any()
+    } else {
+        view! { <span class="step-mark" aria-hidden="true">{number}</span> }.into_any()
+    };
+    let label = match href.filter(|_| !is_done) {
+        Some(href) => view! { <a href=href>{label}</a> }.into_any(),
+        None => label.into_any(),
+    };
+    view! { <li class:complete=is_done aria-current=is_current.then_some("step")>{mark}{label}</li> }.into_any()
+}

@@ -1,0 +1,122 @@
+//! Numbers, each with a link to the list of what it counts.
+
+use postern_core::model::Permission;
+
+use super::super::Frame;
+use super::super::components::{Empty, Panel, Share, ShareBar, level_name, url};
+use super::chart;
+use crate::admin::console::audit::Category;
+use crate::admin::overview::Overview;
+use crate::audit::DailyCounts;
+use crate::i18n;
+use crate::ui::prelude::*;
+use crate::users::{AccountStatus, Coverage};
+
+struct Figure {
+    label: String,
+    value: String,
+    href: Option<String>,
+    /// The line below the value.
+    detail: String,
+    detail_href: Option<String>,
+}
+
+pub fn people_url(status: AccountStatus) -> String {
+    url(Page::AdminPeople, &[("status", status.name())])
+}
+
+fn level_url(level: u8) -> String {
+    url(Page::AdminPeople, &[("status", AccountStatus::Active.name()), ("level", &level.to_string())])
+}
+
+pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
+    let Coverage { with_key, invited, .. } = overview.coverage;
+    let active = overview.coverage.active();
+    let figures = [
+        Figure {
+            label: t!("console-figure-active"),
+            value: i18n::number(active),
+            href: Some(people_url(AccountStatus::Active)),
+            detail: t!("console-figure-active", "invited", count = invited, number = i18n::number(invited)),
+            detail_href: (invited > 0).then(|| people_url(AccountStatus::Invited)),
+        },
+        Figure {
+            label: t!("console-figure-passkey"),
+            // Rounded down, so that 100% means everybody.
+            value: t!("console-percent", percent = with_key * 100 / active.max(1)),
+            href: Some(level_url(3)),
+            detail: t!(
+                "console-figure-passkey",
+                "share",
+                part = i18n::number(with_key),
+                count = active,
+                number = i18n::number(active)
+            ),
+            detail_href: None,
+        },
+        sign_ins(frame, overview),
+        Figure {
+            label: t!("console-applications"),
+            value: i18n::number(frame.totals.applications),
+            href: Some(Page::AdminApplications.path().to_owned()),
+            detail: t!("console-figure-passkey-applications", count = overview.passkey_applications),
+            detail_href: None,
+        },
+    ];
+    view! { <ul class="figures">{figures.into_iter().map(figure).collect_view()}</ul> }.into_any()
+}
+
+fn sign_ins(frame: &Frame, overview: &Overview) -> Figure {
+    let DailyCounts { sign_ins, failures } = chart::total(&overview.days);
+    let first_day = overview.days.first().map(|(at, _)| at.rfc3339()).unwrap_or_default();
+    let since = first_day.split('T').next().unwrap_or_default();
+    let events_url = |category: Category| {
+        let parameters = [("action", category.name()), ("since", since)];
+        frame.has(Permission::ReadAuditLog).then(|| url(Page::AdminAudit, &parameters))
+    };
+    Figure {
+        label: t!("console-figure-sign-ins", count = overview.days.len()),
+        value: chart::number(sign_ins),
+        href: events_url(Category::SignIns),
+        detail: chart::failures_text(failures),
+        detail_href: events_url(Category::Failures).filter(|_| failures > 0),
+    }
+}
+
+fn figure(Figure { label, value, href, detail, detail_href }: Figure) -> AnyView {
+    let content = view! { <span>{label}</span>" "<strong>{value}</strong> };
+    let main = match href {
+        Some(href) => view! { <a class="figure" href=href>{content}</a> }.into_any(),
+        None => view! { <div class="figure">{content}</div> }.into_any(),
+    };
+    let detail = match detail_href {
+        Some(href) => view! { <a href=href>{detail}</a> }.into_any(),
+        None => detail.into_any(),
+    };
+    view! { <li>{main}<p>{detail}</p></li> }.into_any()
+}
+
+pub fn enrolment_panel(coverage: Coverage) -> AnyView {
+    let title = t!("console-enrolment");
+    let active = coverage.active();
+    if active == 0 {
+        return view! { <Panel title><Empty icon=IconName::Users title=t!("console-enrolment", "nobody") /></Panel> }
+            .into_any();
+    }
+    let share = |series, level, count, hint| Share {
+        series,
+        count,
+        label: level_name(level),
+        hint: Some(hint),
+        href: Some(level_url(level)),
+    };
+    let shares = vec![
+        share("strong", 3, coverage.with_key, t!("console-enrolment", "passkey")),
+        share("fair", 2, coverage.with_code, t!("console-enrolment", "second-factor")),
+        share("weak", 1, coverage.not_enrolled, t!("console-enrolment", "email")),
+    ];
+    let note = t!("console-enrolment", "note", count = active, number = i18n::number(active)).into_any();
+    let actions =
+        view! { <a href=people_url(AccountStatus::Active)>{t!("console-overview-show-people")}</a> }.into_any();
+    view! { <Panel title note actions is_padded=true><ShareBar shares /></Panel> }.into_any()
+}

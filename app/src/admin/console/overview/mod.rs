@@ -1,0 +1,87 @@
+//! `/admin`: what is left to set up, figures, sign-ins by day, what needs attention, enrolment and health.
+
+mod attention;
+mod chart;
+mod checklist;
+mod figures;
+mod health;
+#[cfg(test)]
+pub mod samples;
+
+use std::sync::Arc;
+
+use postern_core::model::Permission;
+
+use super::components::{ConsolePage, SCRIPTS};
+use super::{Frame, load};
+use crate::admin::email::{MailStatus, RejectedInvitations};
+use crate::admin::overview::Overview;
+use crate::admin::status_api::{BackupStatus, Process};
+use crate::admin::{AdminService, Result};
+use crate::audit::StoreMemory;
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::Admin;
+
+/// What the store and this process report.
+struct Report {
+    overview: Overview,
+    rejected: RejectedInvitations,
+    mail: MailStatus,
+    is_mail_up: bool,
+    is_store_up: bool,
+    store_memory: Option<StoreMemory>,
+    /// `None` if no backups are scheduled.
+    backups: Option<BackupStatus>,
+}
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page)).merge(checklist::routes())
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let process = expect_context::<Arc<dyn Process>>();
+    let report = Report {
+        overview: admin.overview().await?,
+        rejected: admin.rejected_invitations().await?,
+        mail: admin.mail_status().await?,
+        is_mail_up: process.is_mail_up(),
+        is_store_up: process.store_status().await.is_up,
+        store_memory: process.store_memory().await,
+        backups: process.backup_status().await,
+    };
+    let (name, value) = chart::AS_TABLE;
+    let as_table = query(name).is_some_and(|given| given == value);
+    Ok(Reply::page(t!("console-overview"), SCRIPTS, view(frame, &report, as_table)))
+}
+
+fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {
+    let actions = actions(&frame);
+    let checklist = checklist::view(&frame, report);
+    let figures = figures::view(&frame, &report.overview);
+    let panels = vec![
+        attention::panel(&frame, report),
+        chart::panel(&report.overview.days, as_table),
+        figures::enrolment_panel(report.overview.coverage),
+        health::panel(report, frame.now),
+    ];
+    view! {
+        <ConsolePage frame title=t!("console-overview") actions>
+            {checklist}
+            {figures}
+            <div class="overview">{panels}</div>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+fn actions(frame: &Frame) -> AnyView {
+    let add = frame.has(Permission::ManageAccounts).then(|| {
+        let href = Page::AdminNewApplication.path();
+        view! { <ButtonLink label=t!("console-overview-add-application") href kind=Kind::Outlined /> }
+    });
+    let invite = frame.has(Permission::SupportAccounts).then(|| {
+        view! { <ButtonLink label=t!("console-step-invite") href=Page::AdminInvite.path() icon=IconName::Plus /> }
+    });
+    (add, invite).into_any()
+}

@@ -1,0 +1,62 @@
+//! The overview with fixture data.
+
+use std::time::Duration;
+
+use postern_core::model::Role;
+
+use super::super::{Frame, Totals};
+use super::{PAGE, Report, view};
+use crate::admin::email::{MailStatus, RejectedInvitations};
+use crate::admin::overview::{Administrators, Overview};
+use crate::admin::status_api::BackupStatus;
+use crate::audit::{DailyCounts, Usage};
+use crate::ui::path::Page;
+use crate::ui::samples::{Samples, at};
+use crate::users::Coverage;
+
+const DAY: Duration = Duration::from_hours(24);
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let administrator = || frame(PAGE, Role::Administrator);
+    samples.add("admin-overview", PAGE, || view(administrator(), &troubled(), false));
+    samples.add("admin-overview-auditor", PAGE, || view(frame(PAGE, Role::Auditor), &troubled(), true));
+    samples.add("admin-overview-empty", PAGE, || {
+        view(Frame { totals: Totals::default(), ..administrator() }, &empty(), false)
+    });
+}
+
+fn empty() -> Report {
+    let overview = Overview {
+        days: (0..3).rev().map(|ago| (at() - DAY * ago, DailyCounts::default())).collect(),
+        coverage: Coverage::default(),
+        not_enrolled: Vec::new(),
+        administrators: Administrators { with_key: 0, without_key: None },
+        passkey_applications: 0,
+        audit_usage: Usage { bytes: 0, change_bytes: 0, max_bytes: 1_000 },
+        is_checklist_hidden: false,
+    };
+    Report {
+        overview,
+        rejected: RejectedInvitations::default(),
+        mail: MailStatus::default(),
+        is_mail_up: true,
+        is_store_up: true,
+        store_memory: None,
+        backups: None,
+    }
+}
+
+fn troubled() -> Report {
+    let day = |ago: u32| (at() - DAY * ago, DailyCounts { sign_ins: (600 * ago).into(), failures: (ago % 2).into() });
+    let overview = Overview {
+        days: (0..3).rev().map(day).collect(),
+        coverage: Coverage { with_key: 31, with_code: 13, not_enrolled: 4, invited: 3, disabled: 1 },
+        not_enrolled: vec!["Chloé Martin".into(), "Felix Brandt".into(), "hugo".into()],
+        administrators: Administrators { with_key: 1, without_key: None },
+        passkey_applications: 1,
+        audit_usage: Usage { bytes: 900, change_bytes: 100, max_bytes: 1_000 },
+        is_checklist_hidden: false,
+    };
+    let backups = Some(BackupStatus { interval: DAY, age: Some(DAY * 9) });
+    Report { overview, is_mail_up: false, is_store_up: false, backups, ..empty() }
+}

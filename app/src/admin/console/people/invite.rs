@@ -1,0 +1,147 @@
+//! Invites one person.
+
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+use postern_core::model::{Language, Refusal};
+
+use crate::admin::console::components::{Columns, ConsolePage, Form, GroupPicker, Panel, SCRIPTS, Section, Select};
+use crate::admin::console::{Frame, action_summary, authorize, done, load};
+use crate::admin::invitees::InviteeFields;
+use crate::admin::{AccountView, AdminRefusal, AdminService, GroupView, Result};
+use crate::i18n;
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminInvite;
+
+pub fn routes() -> Routes {
+    let echoed = [
+        field!(Invite.address),
+        field!(Invite.name),
+        field!(Invite.username),
+        field!(Invite.language),
+        field!(Invite.groups),
+    ];
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Invite>(PAGE, &echoed).with_summary(summarize)
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(SupportAccounts)?;
+    let again = match query("person") {
+        Some(id) => Some(admin.account(&id).await?),
+        None => None,
+    };
+    let groups = admin.groups().await?;
+    Ok(Reply::page(t!("console-invite"), SCRIPTS, view(frame, groups, again.as_ref())))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
+async fn invite(
+    address: Input,
+    name: Input,
+    username: Input,
+    language: Input,
+    #[server(default)] groups: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let [name, username, language] = [name, username, language].map(|field| Some(field.text().to_owned()));
+    let fields =
+        InviteeFields { address: address.text().to_owned(), name, username, groups: Some(groups.join(",")), language };
+    let invitation = admin.invite(fields.parse(&[], i18n::current())?).await?;
+    let mut lines = vec![t!("admin-invited", address = invitation.address.address)];
+    lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
+    Ok(done(Page::AdminPeople, lines.join("\n")).with_query("status=invited&sort=newest"))
+}
+
+async fn summarize(form: Invite) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-invite", "button"))
+        .detail(t!("console-invite-address"), form.address.text())
+        .detail(t!("console-name"), form.name.text())
+        .detail(t!("account-user-name"), form.username.text())
+        .detail(t!("console-groups"), form.groups.join(", ")))
+}
+
+/// `again` is somebody who was invited before.
+pub fn view(frame: Frame, groups: Vec<GroupView>, again: Option<&AccountView>) -> AnyView {
+    let field = |name: &'static str, label: String, earlier: Option<&String>, presence| {
+        let value = frame.flash.echoed(name).or(earlier.map(String::as_str)).unwrap_or_default().to_owned();
+        let refused = is_refused(&frame, name);
+        view! { <TextField name label value presence refused autocomplete="off" /> }.into_any()
+    };
+    let address = again.map(|account| &account.address.address);
+    let address = field(field!(Invite.address), t!("console-invite-address"), address, Presence::Required);
+    let name = again.and_then(|account| account.display_name.as_ref());
+    let name = field(field!(Invite.name), t!("console-invite-name"), name, Presence::Optional);
+    let grants = frame.has(ManageAccounts).then(|| grants(&frame, groups));
+    let language = language_field(&frame);
+    let side = other_ways(&frame);
+    view! {
+        <ConsolePage frame title=t!("console-invite")>
+            <Columns side>
+                <Panel is_narrow=true is_padded=true>
+                    <Form action=Invite::PATH label=t!("console-invite", "button") cancel=Page::AdminPeople.path()>
+                        {[Some(address), Some(name), grants, Some(language)]}
+                    </Form>
+                </Panel>
+            </Columns>
+        </ConsolePage>
+    }
+    .into_any()
+}
+
+/// Returns whether the form was refused because of a field.
+fn is_refused(frame: &Frame, name: &str) -> bool {
+    match frame.flash.refusal_as() {
+        Some(AdminRefusal::Invalid(field)) => field == name,
+        Some(AdminRefusal::UserNameTaken) => name == field!(Invite.username),
+        Some(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved)) => name == field!(Invite.address),
+        _ => false,
+    }
+}
+
+/// The fields for what applications trust.
+fn grants(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
+    let chosen: Vec<String> = frame.flash.echoed_values(field!(Invite.groups)).map(str::to_owned).collect();
+    view! {
+        <GroupPicker name=field!(Invite.groups) legend=t!("console-groups") groups chosen />
+        <TextField
+            name=field!(Invite.username)
+            label=t!("console-invite-user-name")
+            hint=t!("console-invite-user-name", "hint")
+            value=frame.echoed(Invite::PATH, field!(Invite.username))
+            presence=Presence::Optional
+            refused=is_refused(frame, field!(Invite.username))
+            autocomplete="off"
+        />
+    }
+    .into_any()
+}
+
+fn language_field(frame: &Frame) -> AnyView {
+    let name = field!(Invite.language);
+    let options = Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
+    let echoed = frame.flash.echoed(name).filter(|tag| !tag.is_empty());
+    let chosen = echoed.unwrap_or(i18n::current().tag()).to_owned();
+    view! { <Select name label=t!("console-invite-language") options chosen /> }.into_any()
+}
+
+fn other_ways(frame: &Frame) -> AnyView {
+    let way = |title: String, text: String, label: String, page: Page| {
+        view! {
+            <Section title>
+                <p class="quiet">{text}</p>
+                <p><ButtonLink label href=page.path() kind=Kind::Outlined /></p>
+            </Section>
+        }
+        .into_any()
+    };
+    let import =
+        way(t!("console-invite-many"), t!("console-invite-many", "text"), t!("console-import"), Page::AdminImport);
+    let release = frame.has(ManageAccounts).then(|| {
+        way(
+            t!("console-release", "question"),
+            t!("console-release", "text"),
+            t!("console-release"),
+            Page::AdminReleaseAddress,
+        )
+    });
+    (import, release).into_any()
+}

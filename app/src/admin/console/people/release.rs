@@ -1,0 +1,49 @@
+//! Releases an address that is reserved for a former account.
+
+use postern_core::model::Permission::ManageAccounts;
+
+use crate::admin::console::components::{ConsolePage, Form, Panel, SCRIPTS};
+use crate::admin::console::{Frame, action_summary, authorize, done, load};
+use crate::admin::operation::parse;
+use crate::admin::{AdminService, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminReleaseAddress;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Release>(PAGE, &[field!(Release.address)])
+        .with_summary(summarize)
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-release"), SCRIPTS, view(frame)))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
+async fn release(address: Input) -> UiResult {
+    authorize().await?.release_address(&parse(address.text(), "address")?).await?;
+    Ok(done(Page::AdminInvite, t!("console-release", "done", address = address.text().trim())))
+}
+
+async fn summarize(form: Release) -> UiResult<ActionSummary> {
+    Ok(action_summary(t!("console-release")).detail(t!("console-invite-address"), form.address.text()))
+}
+
+pub fn view(frame: Frame) -> AnyView {
+    let name = field!(Release.address);
+    let value = frame.echoed(Release::PATH, name);
+    view! {
+        <ConsolePage frame title=t!("console-release")>
+            <Panel is_narrow=true is_padded=true>
+                <Form action=Release::PATH label=t!("recovery-release") kind=Kind::Danger cancel=Page::AdminInvite.path()>
+                    <p>{t!("console-release", "warning")}</p>
+                    <TextField name label=t!("console-invite-address") value autocomplete="off" />
+                </Form>
+            </Panel>
+        </ConsolePage>
+    }
+    .into_any()
+}

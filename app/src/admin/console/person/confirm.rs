@@ -1,0 +1,174 @@
+//! The page that asks before a change to a person, and says what it would do to them.
+
+use super::action::{ChangePerson, PersonAction};
+use super::subject::{Subject, factor_name, is_key, is_recovery_codes};
+use crate::account::device_heading;
+use crate::admin::console::components::{Banner, Bullets, Confirmation};
+use crate::admin::console::{Frame, load};
+use crate::admin::{AccountState, AdminRefusal, AdminService, FactorView, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminPersonConfirm;
+
+/// How many applications a sentence names.
+const MAX_NAMED: usize = 10;
+
+pub fn routes() -> Routes {
+    Routes::new().page(PAGE, || load(PAGE, load_page))
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let action = query("action").as_deref().and_then(PersonAction::parse);
+    let action = action.ok_or_else(|| AdminRefusal::invalid("action"))?;
+    let subject = Subject::load_to_change(&admin, frame, action.permission()).await?;
+    Ok(match view(&subject, action, &query("item").unwrap_or_default()) {
+        Some(view) => subject.reply(view),
+        None => Reply::redirect_to(&subject.back()),
+    })
+}
+
+struct Question {
+    title: String,
+    /// What must not be overlooked.
+    warning: Option<String>,
+    consequences: Vec<Option<String>>,
+}
+
+/// Returns `None` if there is nothing to ask, for example because the factor is gone already.
+pub fn view(subject: &Subject, action: PersonAction, item: &str) -> Option<AnyView> {
+    let Question { title, warning, consequences } =
+        question(subject, action, item).filter(|_| action.is_offered(subject))?;
+    let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
+    let items = consequences.into_iter().flatten().collect();
+    let hidden = action.fields(subject, item);
+    let label = action.label();
+    let kind = if action.is_destructive() { Kind::Danger } else { Kind::Filled };
+    let cancel = subject.back();
+    let content = view! {
+        <Confirmation action=ChangePerson::PATH hidden label kind cancel>{warning}<Bullets items /></Confirmation>
+    };
+    Some(subject.subpage(title, content.into_any()))
+}
+
+fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Question> {
+    let name = subject.name();
+    let account = subject.account();
+    let own = subject.person.is_operator.then(|| t!("console-person-own-account"));
+    let tokens = account.admin_tokens.len();
+    let tokens = (tokens > 0).then(|| t!("console-person-loses-api-tokens", count = tokens));
+    let issued = account.role.map(|_| t!("console-person-loses-issued"));
+    let (title, warning, consequences) = match action {
+        PersonAction::RemoveFactor => return Some(factor_removal(subject, subject.factor(item)?)),
+        PersonAction::ResetFactors => (
+            t!("console-person-reset-factors", "question", name = name),
+            Some(t!("console-person-locked-out", name = name)),
+            vec![
+                Some(t!(
+                    "console-person-reset-factors",
+                    "methods",
+                    methods = list(account.factors.iter().map(factor_name))
+                )),
+                Some(t!("console-person-access-ends")),
+                tokens,
+            ],
+        ),
+        PersonAction::SignOutDevice => {
+            let device = subject.person.devices.iter().find(|device| device.handle.to_string() == item)?;
+            let title = t!("console-person-sign-out", "question", name = name, device = device_heading(device));
+            let applications = (!device.applications.is_empty())
+                .then(|| t!("console-person-sign-out", "applications", names = list(device.applications.clone())));
+            (title, None, vec![Some(t!("console-person-sign-out", "text", network = &device.network)), applications])
+        }
+        PersonAction::EndSessions => (
+            t!("console-person-end-sessions", "question", name = name),
+            own,
+            vec![Some(t!("console-person-end-sessions", "text")), tokens],
+        ),
+        PersonAction::RevokeInvitation => (
+            t!("console-person-revoke-invitation", "question", name = name),
+            None,
+            vec![Some(t!("console-person-revoke-invitation", "text")), lost_groups(subject)],
+        ),
+        PersonAction::RevokeRole => (
+            t!("console-person-revoke-role", "question", name = name),
+            own,
+            vec![Some(t!("console-person-revoke-role", "text")), tokens, issued],
+        ),
+        PersonAction::Disable => {
+            let access = match account.state {
+                AccountState::Invited => t!("console-person-disable", "invited"),
+                _ => t!("console-person-disable", "text"),
+            };
+            let kept = Some(t!("console-person-disable", "kept"));
+            let consequences = vec![Some(access), lost_applications(subject), tokens, issued, kept];
+            (t!("console-person-disable", "question", name = name), own, consequences)
+        }
+        PersonAction::Enable => {
+            let text = match account.last_used_at {
+                Some(_) => t!("console-person-enable", "text"),
+                None => t!("console-person-enable", "invited"),
+            };
+            (t!("console-person-enable", "question", name = name), None, vec![Some(text)])
+        }
+        PersonAction::Delete => (
+            t!("console-person-delete", "question", name = name),
+            Some(t!("console-person-delete", "warning")),
+            vec![own, Some(t!("console-person-delete", "text")), lost_applications(subject), issued],
+        ),
+        PersonAction::Unlock
+        | PersonAction::RemindOfFactor
+        | PersonAction::RemindOfPasskey
+        | PersonAction::ResendInvitation
+        | PersonAction::InviteAgain => return None,
+    };
+    Some(Question { title, warning, consequences })
+}
+
+fn factor_removal(subject: &Subject, factor: &FactorView) -> Question {
+    let name = subject.name();
+    let others: Vec<_> = subject.second_factors().filter(|other| other.id != factor.id).collect();
+    let has_codes = |codes: &FactorView| codes.id != factor.id && !codes.suspended && codes.left > Some(0);
+    let keeps_codes = subject.account().factors.iter().any(has_codes);
+    let warning = if factor.suspended || !others.is_empty() {
+        None
+    } else if is_recovery_codes(factor) {
+        Some(t!("console-person-locked-out", name = name))
+    } else if keeps_codes {
+        Some(t!("console-person-only-factor", "with-codes", name = name))
+    } else {
+        Some(t!("console-person-only-factor", name = name))
+    };
+    let is_last = |has_property: fn(&FactorView) -> bool| {
+        !factor.suspended && has_property(factor) && !others.iter().any(|other| has_property(other))
+    };
+    let kept = (!others.is_empty()).then(|| list(others.iter().map(|other| other.name.clone())));
+    let consequences = vec![
+        kept.map(|methods| t!("console-person-remove-factor", "kept", methods = methods)),
+        is_last(|key| is_key(key) && !key.needs_approval).then(|| t!("console-person-remove-factor", "last-key")),
+        is_last(|key| key.confirmed_for_role).then(|| t!("console-person-remove-factor", "role")),
+        Some(t!("console-person-remove-factor", "text")),
+    ];
+    let title = t!("console-person-remove-factor", "question", name = name, method = factor_name(factor));
+    Question { title, warning, consequences }
+}
+
+fn lost_applications(subject: &Subject) -> Option<String> {
+    let allowed = subject.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
+    let names: Vec<_> = allowed.map(|application| application.name.clone()).collect();
+    (!names.is_empty()).then(|| t!("console-person-loses-applications", names = list(names)))
+}
+
+fn lost_groups(subject: &Subject) -> Option<String> {
+    let groups = &subject.account().groups;
+    (!groups.is_empty())
+        .then(|| t!("console-person-loses-groups", names = list(groups.iter().map(ToString::to_string))))
+}
+
+fn list(names: impl IntoIterator<Item = String>) -> String {
+    let mut names = names.into_iter();
+    let first = names.by_ref().take(MAX_NAMED).collect::<Vec<_>>().join(", ");
+    match names.count() {
+        0 => first,
+        count => t!("console-person-and-more", names = first, count = count),
+    }
+}

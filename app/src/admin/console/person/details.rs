@@ -1,0 +1,100 @@
+//! Changes a person's name and email address.
+
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
+
+use super::subject::{Subject, changed, name_of, summarize};
+use crate::admin::console::components::{Form, Panel};
+use crate::admin::console::{Frame, authorize, load};
+use crate::admin::operation::parse;
+use crate::admin::{AccountState, AdminService, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminPersonDetails;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<SetName>(PAGE, &[field!(SetName.id), field!(SetName.name)])
+        .with_summary(summarize_name)
+        .form::<SetAddress>(PAGE, &[field!(SetAddress.id), field!(SetAddress.address)])
+        .with_summary(summarize_address)
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let subject = Subject::load_to_change(&admin, frame, SupportAccounts).await?;
+    Ok(subject.reply(view(&subject)))
+}
+
+pub fn view(subject: &Subject) -> AnyView {
+    let address = subject.may(ManageAccounts).then(|| address_form(subject));
+    subject.subpage(t!("console-person-edit"), (name_form(subject), address).into_any())
+}
+
+fn name_form(subject: &Subject) -> AnyView {
+    let name = field!(SetName.name);
+    let value = subject.entered(SetName::PATH, name, subject.account().display_name.as_deref().unwrap_or_default());
+    let refused = subject.is_refused(SetName::PATH);
+    let hidden = subject.id_field();
+    let cancel = subject.back();
+    let hint = t!("console-person-set-name", "hint");
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <Form action=SetName::PATH hidden label=t!("console-person-set-name") cancel>
+                <TextField name label=t!("console-name") value hint refused presence=Presence::Optional autocomplete="off" />
+            </Form>
+        </Panel>
+    }
+    .into_any()
+}
+
+fn address_form(subject: &Subject) -> AnyView {
+    let name = field!(SetAddress.address);
+    let value = subject.entered(SetAddress::PATH, name, "");
+    let refused = subject.is_refused(SetAddress::PATH);
+    let hidden = subject.id_field();
+    let label = t!("console-person-set-address", "label");
+    let hint = match subject.account().state {
+        AccountState::Invited => t!("console-person-set-address", "invited"),
+        _ => t!("console-person-set-address", "hint", name = subject.name()),
+    };
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <Form action=SetAddress::PATH hidden label=t!("console-person-set-address") kind=Kind::Danger>
+                <TextField name label value hint refused inputmode="email" autocomplete="off" />
+            </Form>
+        </Panel>
+    }
+    .into_any()
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/name", protocol = HtmlForm)]
+async fn set_name(id: Input, name: Input) -> UiResult {
+    let admin = authorize().await?;
+    let before = admin.account(&id.text()).await?;
+    admin.set_display_name(&id.text(), name.text().trim()).await?;
+    let report = match name.optional() {
+        Some(name) => t!("console-person-set-name", "done", name = name),
+        None => t!("console-person-set-name", "removed"),
+    };
+    Ok(changed(&before, report))
+}
+
+async fn summarize_name(form: SetName) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-person-set-name")).await?;
+    Ok(summary.detail(t!("console-name"), form.name.text()))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/address", protocol = HtmlForm)]
+async fn set_address(id: Input, address: Input) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(ManageAccounts)?;
+    let before = admin.account(&id.text()).await?;
+    admin.set_address(&id.text(), &parse(address.text(), "address")?).await?;
+    let report = t!("console-person-set-address", "done", name = name_of(&before), address = address.text().trim());
+    Ok(changed(&before, report))
+}
+
+async fn summarize_address(form: SetAddress) -> UiResult<ActionSummary> {
+    let (summary, _) = summarize(&form.id, t!("console-person-set-address")).await?;
+    Ok(summary.detail(t!("console-person-set-address", "label"), form.address.text()).destructive())
+}

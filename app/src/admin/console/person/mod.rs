@@ -1,0 +1,42 @@
+//! `/admin/people/person`: one person, and what an operator can do for them.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `subject` | the person as all of these pages get them, and who may change them |
+//! | `page`, `status`, `methods`, `applications`, `devices`, `activity` | the page and its tabs |
+//! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
+//! | `details`, `groups`, `role` | the changes that do |
+
+mod action;
+mod activity;
+mod applications;
+mod confirm;
+mod details;
+mod devices;
+mod groups;
+mod methods;
+mod page;
+mod recovery;
+mod role;
+#[cfg(test)]
+mod samples;
+mod status;
+mod subject;
+
+pub(super) use applications::describe_verdict;
+#[cfg(test)]
+pub(super) use samples::samples;
+
+use crate::ui::Routes;
+
+pub fn routes() -> Routes {
+    Routes::from_iter([
+        page::routes(),
+        action::routes(),
+        confirm::routes(),
+        recovery::routes(),
+        details::routes(),
+        groups::routes(),
+        role::routes(),
+    ])
+}

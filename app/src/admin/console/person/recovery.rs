@@ -1,0 +1,98 @@
+//! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
+
+use postern_core::model::Permission::SupportAccounts;
+
+use super::subject::{Subject, factor_name, summarize};
+use crate::admin::console::components::{Banner, Checkbox, Confirmation, CopyValue, Panel};
+use crate::admin::console::{Frame, authorize, load};
+use crate::admin::operation::parse;
+use crate::admin::{AccountState, AdminService, Result};
+use crate::ui::prelude::*;
+
+const PAGE: Page = Page::AdminPersonRecovery;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<Recover>(Page::AdminPerson, &[field!(Recover.id), field!(Recover.lost)])
+        .with_summary(summarize_recovery)
+}
+
+pub fn is_offered(subject: &Subject) -> bool {
+    let person = &subject.person;
+    let can_be_locked_out = person.account.state == AccountState::Active && person.requires_second_factor;
+    can_be_locked_out && !person.is_operator && subject.may(SupportAccounts)
+}
+
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+    let subject = Subject::load_to_change(&admin, frame, SupportAccounts).await?;
+    if is_offered(&subject) {
+        return Ok(subject.reply(view(&subject)));
+    }
+    // If the form was refused for the same reason, the person's page says so.
+    Ok(Reply::flash(subject.frame.flash.clone(), Page::AdminPerson).for_id(&subject.account().id))
+}
+
+pub fn view(subject: &Subject) -> AnyView {
+    let name = subject.name();
+    let factors = subject.account().factors.iter();
+    let choices: Vec<_> = factors
+        .map(|it| view! { <Checkbox name=field!(Recover.lost) value=it.id.clone() label=factor_name(it) /> })
+        .collect();
+    let lost = (!choices.is_empty()).then(|| {
+        view! {
+            <fieldset class="checkbox-list">
+                <legend>{t!("console-person-recovery", "lost")}</legend>
+                <p class="hint">{t!("console-person-recovery", "lost-hint")}</p>
+                {choices}
+            </fieldset>
+        }
+    });
+    let hidden = subject.id_field();
+    let cancel = subject.back();
+    let text = t!("console-person-recovery", "text", name = name);
+    let content = view! {
+        <Confirmation action=Recover::PATH hidden label=t!("console-person-recovery") kind=Kind::Filled cancel>
+            <Banner tone=Tone::Warning>{t!("console-person-recovery", "warning")}</Banner>
+            <p>{text}</p>
+            {lost}
+        </Confirmation>
+    };
+    subject.subpage(t!("console-person-recovery", "question", name = name), content.into_any())
+}
+
+#[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
+async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
+    let admin = authorize().await?;
+    admin.require(SupportAccounts)?;
+    // Nothing may fail between issuing the link and showing it.
+    let subject = Subject { frame: Frame::load(&admin, PAGE).await?, person: admin.person(&id.text(), None).await? };
+    let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
+    let link = admin.recover(&id.text(), &ids).await?;
+    Ok(subject.reply(link_view(&subject, link.url.expose().clone(), &lost)))
+}
+
+async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
+    let (summary, account) = summarize(&form.id, t!("console-person-recovery")).await?;
+    let lost: Vec<_> = account.factors.iter().filter(|it| form.lost.contains(&it.id)).map(factor_name).collect();
+    Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
+}
+
+/// Shows a new link. `subject` is from before the factors with the ids `removed` were removed.
+pub fn link_view(subject: &Subject, link: String, removed: &[String]) -> AnyView {
+    let name = subject.name();
+    let removed: Vec<_> = removed.iter().filter_map(|id| subject.factor(id)).map(factor_name).collect();
+    let removed = (!removed.is_empty())
+        .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });
+    let label = t!("console-person-recovery-link", "back", name = name);
+    let href = subject.back();
+    let content = view! {
+        <Panel is_narrow=true is_padded=true>
+            <p>{t!("console-person-recovery-link", "text")}</p>
+            <CopyValue id="secret" label=t!("console-person-recovery-link") value=link />
+            {removed}
+            <div class="actions"><ButtonLink label href /></div>
+        </Panel>
+    };
+    subject.subpage(t!("console-person-recovery-link", "title", name = name), content.into_any())
+}

@@ -1,0 +1,182 @@
+//! The pages about a person, with fixture data.
+
+use postern_core::factor::{email_code, recovery_codes, security_key, totp};
+use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSource, Role};
+
+use super::action::PersonAction;
+use super::applications::CheckedUrl;
+use super::page::{self, Tab};
+use super::subject::Subject;
+use super::{confirm, details, groups, recovery, role};
+use crate::admin::console::Frame;
+use crate::admin::diagnosis::Findings;
+use crate::admin::person::Person;
+use crate::admin::{AccountState, AccountView, AdminTokenView, FactorView, GroupView, Reason, SignInMethod};
+use crate::applications::{AccessVerdict, ApplicationAccess};
+use crate::oidc::Device;
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+
+pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let catalog = crate::factors::built_in(1);
+    let mut add = |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&Subject) -> AnyView| {
+        samples
+            .add(format!("admin-person{name}"), page, || view(&Subject { frame: frame(page, role), person: person() }));
+    };
+    let overview = |subject: &Subject| page::view(subject, Tab::Overview, &catalog);
+    add("", Page::AdminPerson, Role::Administrator, bruno, &overview);
+    add("-read-only", Page::AdminPerson, Role::Auditor, bruno, &overview);
+    add("-locked", Page::AdminPerson, Role::Administrator, locked_operator, &overview);
+    add("-invited", Page::AdminPerson, Role::Administrator, invited, &overview);
+    add("-applications", Page::AdminPerson, Role::HelpDesk, bruno, &|subject| {
+        let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
+        page::view(subject, Tab::Applications(checked), &catalog)
+    });
+    add("-devices", Page::AdminPerson, Role::Administrator, locked_operator, &|it| {
+        page::view(it, Tab::Devices, &catalog)
+    });
+    add("-activity", Page::AdminPerson, Role::Administrator, bruno, &|it| page::view(it, Tab::Activity, &catalog));
+    for (name, action, item) in
+        [("-remove-factor", PersonAction::RemoveFactor, "app"), ("-disable", PersonAction::Disable, "")]
+    {
+        add(name, Page::AdminPersonConfirm, Role::HelpDesk, bruno, &|it| confirm::view(it, action, item).expect(name));
+    }
+    add("-recovery", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &recovery::view);
+    add("-recovery-link", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &|subject| {
+        recovery::link_view(subject, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()])
+    });
+    add("-details", Page::AdminPersonDetails, Role::Administrator, bruno, &details::view);
+    add("-groups", Page::AdminPersonGroups, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups));
+    add("-role", Page::AdminPersonRole, Role::Administrator, locked_operator, &role::role_view);
+    add("-key", Page::AdminPersonKey, Role::Administrator, locked_operator, &role::key_view);
+}
+
+fn factor(id: &str, kind: &str, name: &str) -> FactorView {
+    FactorView {
+        id: id.into(),
+        kind: kind.into(),
+        name: name.into(),
+        provider: None,
+        added_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        left: None,
+        fingerprint: None,
+        needs_approval: false,
+        confirmed_for_role: false,
+        suspended: false,
+    }
+}
+
+fn account() -> AccountView {
+    let codes = FactorView { left: Some(10), ..factor("codes", recovery_codes::KIND.as_str(), "Recovery codes") };
+    AccountView {
+        id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
+        user_name: "bruno".into(),
+        state: AccountState::Active,
+        display_name: Some("Bruno Keller".into()),
+        address: (&"bruno@example.org".parse::<EmailAddress>().expect("an address")).into(),
+        former_addresses: vec!["keller@example.org".into()],
+        created_at: at().rfc3339(),
+        last_used_at: Some(at().rfc3339()),
+        disabled_at: None,
+        role: None,
+        groups: vec!["staff".parse().expect("a group")],
+        factors: vec![factor("app", totp::KIND.as_str(), "Authenticator app"), codes],
+        unconfirmed_tokens: Vec::new(),
+        sessions: Vec::new(),
+        devices: Vec::new(),
+        app_passwords: 0,
+        admin_tokens: Vec::new(),
+        activity: Vec::new(),
+        older_events: 0,
+        last_email: None,
+    }
+}
+
+fn bruno() -> Person {
+    let application = |name: &str, level, verdict: AccessVerdict| ApplicationAccess {
+        id: name.to_lowercase(),
+        name: name.into(),
+        level,
+        admitted_as: "group:staff".parse().ok().filter(|_| verdict.is_entitled()),
+        verdict,
+        upcoming_level: None,
+    };
+    let device = Device {
+        handle: [2; 16].into(),
+        is_program: false,
+        browser: BrowserName { browser: Some("Firefox".into()), system: Some("Windows".into()) },
+        network: "192.0.2.7".into(),
+        last_used_at: at(),
+        applications: vec!["Wiki".into()],
+    };
+    let staff = GroupView {
+        id: "staff".into(),
+        name: "staff".into(),
+        description: None,
+        members: 34,
+        applications: Vec::new(),
+    };
+    Person {
+        account: account(),
+        sign_in: Findings {
+            methods: vec![SignInMethod::SecondFactor, SignInMethod::RecoveryCode],
+            reasons: Vec::new(),
+        },
+        applications: vec![
+            application("Git", 3, AccessVerdict::NotListed { groups: vec!["engineering".into(), "it".into()] }),
+            application("Payroll", 3, AccessVerdict::LevelTooLow { level: 3, reachable: 2 }),
+            application("Wiki", 2, AccessVerdict::Allowed { level: 2 }),
+        ],
+        devices: vec![device],
+        activity: vec![
+            Event {
+                at: at(),
+                kind: EventKind::WrongAnswers,
+                factor: totp::KIND,
+                source: EventSource::Network("192.0.2.7".into()),
+            },
+            Event { at: at(), kind: EventKind::Removed, factor: email_code::KIND, source: EventSource::Operator },
+        ],
+        groups: vec![staff],
+        token_factors: Vec::new(),
+        inviter: None,
+        has_administrators_grants: true,
+        requires_second_factor: true,
+        is_operator: false,
+    }
+}
+
+fn locked_operator() -> Person {
+    let mut person = bruno();
+    let key = factor("key", security_key::KIND.as_str(), "Laptop");
+    let scopes = vec!["audit:read".into()];
+    person.account.factors.push(FactorView { provider: Some("Windows Hello".into()), needs_approval: true, ..key });
+    person.account.role = Some(Role::Auditor);
+    person.account.app_passwords = 2;
+    person.account.admin_tokens =
+        vec![AdminTokenView { id: "token".into(), name: "Reports".into(), scopes, expires_at: at().rfc3339() }];
+    person.sign_in.reasons = vec![Reason::FactorBlocked { factor: totp::KIND.to_string() }, Reason::RoleKeyNeeded];
+    person
+}
+
+fn invited() -> Person {
+    let reasons =
+        vec![Reason::Invited { until: at().rfc3339() }, Reason::EmailRejected { reply: "550 no such user".into() }];
+    let account = AccountView {
+        state: AccountState::Invited,
+        last_used_at: None,
+        factors: Vec::new(),
+        unconfirmed_tokens: vec!["TK0001".into()],
+        ..account()
+    };
+    Person {
+        account,
+        sign_in: Findings { methods: Vec::new(), reasons },
+        applications: Vec::new(),
+        devices: Vec::new(),
+        activity: Vec::new(),
+        inviter: Some("Ada Okafor".into()),
+        ..bruno()
+    }
+}

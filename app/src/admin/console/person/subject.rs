@@ -1,0 +1,153 @@
+//! The person whom a page is about, as its operator may see and change them.
+
+use std::sync::Arc;
+
+use postern_core::factor::{recovery_codes, security_key};
+use postern_core::model::Permission;
+
+use crate::admin::console::components::{Choice, ConsolePage, SCRIPTS, person_url, url};
+use crate::admin::console::{Frame, action_summary, authorize, describe_account, done};
+use crate::admin::person::Person;
+use crate::admin::status_api::Process;
+use crate::admin::{AccountView, AdminRefusal, AdminService, FactorView, Reason, Result};
+use crate::ui::prelude::*;
+
+pub struct Subject {
+    pub frame: Frame,
+    pub person: Person,
+}
+
+impl Subject {
+    /// Loads the person whom the parameter `id` names.
+    pub async fn load(admin: &AdminService, frame: Frame) -> Result<Self> {
+        let id = query("id").ok_or(AdminRefusal::NoAccount)?;
+        let mail_failure = expect_context::<Arc<dyn Process>>().mail_failure();
+        Ok(Self { frame, person: admin.person(&id, mail_failure).await? })
+    }
+
+    /// Like [`Self::load`], for a page with a form that needs this permission.
+    pub async fn load_to_change(admin: &AdminService, frame: Frame, permission: Permission) -> Result<Self> {
+        let subject = Self::load(admin, frame).await?;
+        if subject.account().role.is_some() {
+            admin.require(Permission::ManageRoles)?;
+        }
+        admin.require(permission)?;
+        Ok(subject)
+    }
+
+    pub const fn account(&self) -> &AccountView {
+        &self.person.account
+    }
+
+    pub fn name(&self) -> &str {
+        name_of(self.account())
+    }
+
+    /// Returns whether the operator may use a permission on this person.
+    pub fn may(&self, permission: Permission) -> bool {
+        self.frame.has(permission) && (self.account().role.is_none() || self.frame.has(Permission::ManageRoles))
+    }
+
+    pub fn has_reason(&self, is_match: impl Fn(&Reason) -> bool) -> bool {
+        self.person.sign_in.reasons.iter().any(is_match)
+    }
+
+    pub fn factor(&self, id: &str) -> Option<&FactorView> {
+        self.account().factors.iter().find(|factor| factor.id == id)
+    }
+
+    /// Returns the second factors that are not suspended, without recovery codes.
+    pub fn second_factors(&self) -> impl Iterator<Item = &FactorView> {
+        self.account().factors.iter().filter(|factor| !factor.suspended && !is_recovery_codes(factor))
+    }
+
+    /// Returns whether the person has a passkey or a security key, even a suspended one.
+    pub fn has_key(&self) -> bool {
+        self.account().factors.iter().any(is_key)
+    }
+
+    /// Returns the URL of one of the pages about this person.
+    pub fn url(&self, page: Page) -> String {
+        url(page, &[("id", &self.account().id)])
+    }
+
+    pub fn tab_url(&self, tab: &str) -> String {
+        url(Page::AdminPerson, &[("id", &self.account().id), ("tab", tab)])
+    }
+
+    /// Returns the URL of the person's own page.
+    pub fn back(&self) -> String {
+        person_url(&self.account().id)
+    }
+
+    /// Returns the field by which every form names the person.
+    pub fn id_field(&self) -> Vec<(&'static str, String)> {
+        vec![("id", self.account().id.clone())]
+    }
+
+    /// Returns what was entered in a field of a refused form, or else `current`.
+    pub fn entered(&self, form: &str, field: &str, current: &str) -> String {
+        let flash = &self.frame.flash;
+        flash.echoed(field).filter(|_| flash.is_from(form)).unwrap_or(current).to_owned()
+    }
+
+    pub fn is_refused(&self, form: &str) -> bool {
+        self.frame.flash.is_from(form) && self.frame.flash.refusal_as::<AdminRefusal>().is_some()
+    }
+
+    /// Renders a page below the person's own. Its second line is what they cannot choose freely.
+    pub fn subpage(&self, title: String, content: AnyView) -> AnyView {
+        let frame = self.frame.clone();
+        let parents = vec![Choice::new(self.name(), self.back())];
+        let lede = view! { <bdi>{describe_account(self.account())}</bdi> }.into_any();
+        view! { <ConsolePage frame title parents lede>{content}</ConsolePage> }.into_any()
+    }
+
+    pub fn reply(&self, view: AnyView) -> Reply {
+        Reply::page(self.name(), SCRIPTS, view)
+    }
+}
+
+pub fn name_of(account: &AccountView) -> &str {
+    account.display_name.as_deref().unwrap_or(&account.user_name)
+}
+
+pub fn is_key(factor: &FactorView) -> bool {
+    factor.kind == security_key::KIND.as_str()
+}
+
+pub fn is_recovery_codes(factor: &FactorView) -> bool {
+    factor.kind == recovery_codes::KIND.as_str()
+}
+
+/// Returns the name that the owner gave to a factor. Recovery codes have none.
+pub fn factor_name(factor: &FactorView) -> String {
+    if is_recovery_codes(factor) { t!("console-person-recovery-codes") } else { factor.name.clone() }
+}
+
+/// Returns to a person's page, which says what a form has done.
+pub fn changed(account: &AccountView, text: String) -> Reply {
+    done(Page::AdminPerson, text).for_id(&account.id)
+}
+
+/// Describes a change to the person with this id for a step-up.
+pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
+    let account = authorize().await?.account(&id.text()).await?;
+    Ok((action_summary(action).detail(t!("console-person"), describe_account(&account)), account))
+}
+
+/// Renders a link in the header of a panel or a section.
+pub fn quiet_link(label: String, href: String) -> AnyView {
+    view! { <ButtonLink label href kind=Kind::Quiet /> }.into_any()
+}
+
+/// Like [`quiet_link`], with the title of the section for those who hear the label alone.
+pub fn section_link(label: String, section: &str, href: String) -> AnyView {
+    let described = format!("{label}: {section}");
+    view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any()
+}
+
+/// Joins short statements on one line.
+pub fn in_one_line(facts: impl IntoIterator<Item = AnyView>) -> AnyView {
+    facts.into_iter().enumerate().map(|(index, fact)| ((index > 0).then_some(" · "), fact)).collect_view().into_any()
+}

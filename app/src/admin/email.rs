@@ -1,0 +1,126 @@
+//! Diagnoses email: rejected invitations, the state of the mail server, and test emails.
+
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::engine::InternalError;
+use postern_core::metrics;
+use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
+use postern_core::model::{Email, EmailAddress, SessionHandle, Timestamp};
+use postern_core::port::{Count, Expect, Mailer, Window};
+
+use super::error::{AdminRefusal, Result};
+use super::inspect::AccountQuery;
+use super::service::AdminService;
+use super::tables;
+use super::views::AccountSummary;
+use crate::audit::{Action, AuditEvent, Subject};
+use crate::users::AccountStatus;
+use crate::{email, i18n};
+
+/// The rate limit on the test emails of one operator.
+const TEST_EMAILS: Window = Window { limit: 10, span: Duration::from_mins(10) };
+
+/// How many people [`RejectedInvitations`] names.
+const MAX_NAMED: usize = 3;
+
+/// The invited people whose invitation the mail server has rejected.
+#[derive(Clone, Debug, Default)]
+pub struct RejectedInvitations {
+    pub count: usize,
+    /// The newest three.
+    pub first: Vec<AccountSummary>,
+}
+
+/// What all instances know about the mail server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct MailStatus {
+    /// When it last accepted an email, to the minute. `None` if it has accepted none in the last 24 hours.
+    pub last_sent_at: Option<Timestamp>,
+    /// When it last accepted a test email from the console. `None` if it never has.
+    pub tested_at: Option<Timestamp>,
+}
+
+impl AdminService {
+    /// Counts the rejected invitations. The list of accounts has all of them, under the status `rejected`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn rejected_invitations(&self) -> Result<RejectedInvitations> {
+        let query = AccountQuery { status: Some(AccountStatus::Rejected.name().to_owned()), ..AccountQuery::default() };
+        let page = self.accounts(&query, None).await?;
+        Ok(RejectedInvitations { count: page.total, first: page.items.into_iter().take(MAX_NAMED).collect() })
+    }
+
+    /// Returns when the mail server last accepted an email, and a test email.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts.
+    pub async fn mail_status(&self) -> Result<MailStatus> {
+        self.require(ReadAccounts)?;
+        let tested = self.backend.records.load(&tables::email_tested(), self.backend.now()).await;
+        let tested_at = InternalError::skip_unreadable(tested)?.map(|(at, _)| at);
+        Ok(MailStatus { last_sent_at: self.emails.last_sent_at().await?, tested_at })
+    }
+
+    /// Sends a test email, bypassing the queue, and waits for the mail server's reply. If an account has the address,
+    /// the email is in its language and becomes its last email. The demo shows it to the session `requested_by`.
+    ///
+    /// # Errors
+    ///
+    /// `TestEmailFailed` with the reply, and `TooManyTestEmails` after 10 in 10 minutes. Needs `accounts:support`.
+    pub async fn send_test_email(
+        &self,
+        mailer: &dyn Mailer,
+        to: &EmailAddress,
+        requested_by: Option<SessionHandle>,
+    ) -> Result<()> {
+        self.require(SupportAccounts)?;
+        let now = self.backend.now();
+        let counter = tables::test_emails(self.actor().id);
+        if let Count::Over(until) = self.backend.store.count(&counter, &TEST_EMAILS, now).await? {
+            return Err(AdminRefusal::TooManyTestEmails { until }.into());
+        }
+        let found = self.repository.find_by_address(to, now).await?;
+        let subject = found.as_ref().and_then(|found| Subject::new(found.id, &found.user));
+        self.commit_event(AuditEvent { subject, ..self.event(Action::TestEmailSent).address(to) }).await?;
+
+        let language = found.and_then(|found| found.user.account).map_or_else(i18n::current, |it| it.language);
+        let email = i18n::with_language(language, || email::test(self.emails.sender(), to.clone(), now));
+        // There is no second attempt.
+        let email = Email { requested_by, expires_at: now, ..email };
+        let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
+        let result = mailer.deliver(&email, &id).await;
+        // The operator learns the result even if it cannot be stored.
+        metrics::best_effort("last email", self.users.record_delivery(&email, result.as_ref().copied()).await);
+        result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
+        metrics::best_effort("last email", self.record_passed_test(now).await);
+        Ok(())
+    }
+
+    /// Counts an invitation or a reminder. Call it before the first commit, and not again after a conflict.
+    pub(super) async fn count_email_to(&self, to: &EmailAddress) -> Result<()> {
+        match self.emails.count_mass_email(to).await? {
+            Count::Within(_) => Ok(()),
+            Count::Over(until) => Err(AdminRefusal::TooManyEmails { until }.into()),
+        }
+    }
+
+    async fn commit_event(&self, event: AuditEvent) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.authorise_again(&mut tx).await?;
+            self.audit.stage(&mut tx, event.clone())?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
+        self.backend.records.write(&tables::email_tested(), Expect::Anything, &now, None, now).await?;
+        self.emails.record_sent().await
+    }
+}

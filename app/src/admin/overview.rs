@@ -1,0 +1,79 @@
+//! What the console's overview reports about the whole portal.
+
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::Expect;
+
+use super::error::Result;
+use super::service::{AdminService, has_confirmed_key};
+use super::tables;
+use crate::audit::{DailyCounts, Usage};
+use crate::users::{self, AccountFilter, AccountOrder, AccountStatus, Coverage, FoundAccount};
+
+/// How many people without a second factor are named.
+const MAX_NAMED: usize = 3;
+
+pub(super) struct Overview {
+    /// The last 30 days, oldest first, each with the time at which it began (UTC).
+    pub days: Vec<(Timestamp, DailyCounts)>,
+    pub coverage: Coverage,
+    /// The first names in the list of people without a second factor.
+    pub not_enrolled: Vec<String>,
+    pub administrators: Administrators,
+    /// How many applications admit people only at level 3 now.
+    pub passkey_applications: usize,
+    pub audit_usage: Usage,
+    pub is_checklist_hidden: bool,
+}
+
+/// The enabled accounts that have the role of administrator.
+pub(super) struct Administrators {
+    /// How many have a confirmed key, without which the role does not work.
+    pub with_key: usize,
+    /// The id and the name of one who has none.
+    pub without_key: Option<(UserId, String)>,
+}
+
+impl AdminService {
+    pub(super) async fn overview(&self) -> Result<Overview> {
+        self.require(ReadAccounts)?;
+        self.catch_up().await;
+        let now = self.backend.now();
+        let catalog = self.registry.current().await?;
+        let filter = AccountFilter { status: Some(AccountStatus::NotEnrolled), ..AccountFilter::default() };
+        let not_enrolled = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
+        Ok(Overview {
+            days: self.audit.daily_counts().await?,
+            coverage: self.people.coverage().await?,
+            not_enrolled: self.repository.load_accounts(&not_enrolled.ids).await?.iter().map(name).collect(),
+            administrators: self.administrators().await?,
+            passkey_applications: catalog.applications().filter(|it| it.requirement.level == 3).count(),
+            audit_usage: self.audit.usage().await?,
+            is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
+        })
+    }
+
+    /// Hides the set-up checklist from all administrators, for a portal to which one of its steps does not apply.
+    pub(super) async fn hide_checklist(&self) -> Result<()> {
+        self.require(ManageAccounts)?;
+        let now = self.backend.now();
+        self.backend.records.write(&tables::checklist_hidden(), Expect::Anything, &(), None, now).await?;
+        Ok(())
+    }
+
+    async fn administrators(&self) -> Result<Administrators> {
+        let ids = self.backend.begin().get(&users::tables::administrators()).await?.unwrap_or_default();
+        let accounts = self.repository.load_accounts(&ids).await?;
+        let administrators = accounts.iter().filter(|found| found.user.is_administrator());
+        let (with_key, without_key): (Vec<_>, Vec<_>) =
+            administrators.partition(|found| has_confirmed_key(&found.user));
+        let without_key = without_key.first().map(|found| (found.id, name(found)));
+        Ok(Administrators { with_key: with_key.len(), without_key })
+    }
+}
+
+/// Returns the display name of an account, or else its user name.
+fn name(found: &FoundAccount) -> String {
+    let account = found.user.account.as_ref();
+    account.map(|it| it.display_name.clone().unwrap_or_else(|| it.user_name.to_string())).unwrap_or_default()
+}

@@ -1,0 +1,133 @@
+//! The console's list of people, and its export.
+
+use std::cmp::Reverse;
+
+use futures::stream::{self, BoxStream, StreamExt as _};
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::ReadAccounts;
+use postern_core::model::{GroupName, Role, Timestamp, UserId};
+
+use super::audit::escape_formulas;
+use super::error::Result;
+use super::inspect::{AccountQuery, PAGE_SIZE};
+use super::service::AdminService;
+use super::views::{AccountState, AccountSummary};
+use crate::users::records::strongest_factor;
+use crate::users::{AccountOrder, FoundAccount, StatusCounts};
+
+/// The number of accounts that an export holds in memory.
+const EXPORT_BATCH: usize = 500;
+
+const EXPORT_HEADER: &str = "email,name,username,groups,status,level,role,last_sign_in,created_at\n";
+
+/// A page of the list.
+#[derive(Clone, Debug, Default)]
+pub struct PeopleList {
+    pub people: Vec<ListedPerson>,
+    /// The cursor of the next page, or `None` at the end.
+    pub next: Option<String>,
+    /// How many people match, on all pages.
+    pub total: usize,
+    /// How many of them are on earlier pages.
+    pub offset: usize,
+    pub counts: StatusCounts,
+}
+
+#[derive(Clone, Debug)]
+pub struct ListedPerson {
+    pub account: AccountSummary,
+    /// The level that the best factor gives, 1 to 3. `None` if the person has never signed in.
+    pub level: Option<u8>,
+    pub last_sign_in: Option<Timestamp>,
+    /// `None` if the invitation was accepted or revoked.
+    pub invitation_expires_at: Option<Timestamp>,
+}
+
+impl AdminService {
+    /// Returns the same people as [`Self::accounts`], with the figures that the console shows around them.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the operator may not read accounts, or a member of the query is invalid.
+    pub async fn list_people(&self, query: &AccountQuery, cursor: Option<String>) -> Result<PeopleList> {
+        self.require(ReadAccounts)?;
+        let page = self.find_people(query, cursor, PAGE_SIZE).await?;
+        let mut people = self.load_people(&page.ids).await?;
+        // The index knows only the day of a sign-in, and the list shows its time.
+        match query.parse_sort()? {
+            sort if sort.order != AccountOrder::LastSignIn => {}
+            sort if sort.is_reversed => people.sort_by_key(|person| person.last_sign_in),
+            _ => people.sort_by_key(|person| Reverse(person.last_sign_in)),
+        }
+        Ok(PeopleList { people, next: page.next, total: page.total, offset: page.offset, counts: page.counts })
+    }
+
+    /// Streams all matching people as CSV (RFC 4180), with a header. Times are RFC 3339.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::list_people`].
+    pub async fn export_people(
+        &self,
+        query: &AccountQuery,
+    ) -> Result<BoxStream<'static, Result<String, InternalError>>> {
+        self.require(ReadAccounts)?;
+        let ids = self.find_people(query, None, usize::MAX).await?.ids;
+        let admin = self.clone();
+        let batches = stream::iter(ids).chunks(EXPORT_BATCH).then(move |ids| {
+            let admin = admin.clone();
+            async move { Ok(to_csv(admin.load_people(&ids).await?)) }
+        });
+        Ok(stream::iter([Ok(EXPORT_HEADER.to_owned())]).chain(batches).boxed())
+    }
+
+    async fn load_people(&self, ids: &[UserId]) -> Result<Vec<ListedPerson>, InternalError> {
+        let catalog = self.registry.current().await?;
+        let accounts = self.repository.load_accounts(ids).await?;
+        let last_emails = self.repository.last_emails(&accounts).await?;
+        let mut people = Vec::new();
+        for (found, last_email) in accounts.iter().zip(last_emails) {
+            let summary = InternalError::skip_unreadable(self.summarize(found, last_email, catalog.groups()))?;
+            people.extend(summary.map(|summary| ListedPerson::new(summary, found)));
+        }
+        Ok(people)
+    }
+}
+
+impl ListedPerson {
+    fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount) -> Self {
+        let active = user.account.as_ref().filter(|_| !user.is_invited());
+        Self {
+            account,
+            level: active.map(|_| strongest_factor(user).level()),
+            last_sign_in: active.map(|account| account.last_sign_in),
+            invitation_expires_at: user.invitation().filter(|it| !it.is_revoked).map(|it| it.expires_at),
+        }
+    }
+}
+
+fn to_csv(people: Vec<ListedPerson>) -> String {
+    let mut writer = csv::Writer::from_writer(Vec::new());
+    for ListedPerson { account, level, last_sign_in, .. } in people {
+        let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
+        let status = match account.state {
+            AccountState::Invited => "invited",
+            AccountState::Active => "active",
+            AccountState::Disabled => "disabled",
+        };
+        let cells = [
+            account.address.address,
+            account.display_name.unwrap_or_default(),
+            account.user_name,
+            groups.join(";"),
+            status.to_owned(),
+            level.map(|level| level.to_string()).unwrap_or_default(),
+            account.role.map(Role::name).unwrap_or_default().to_owned(),
+            last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),
+            account.created_at,
+        ];
+        // Writing to memory cannot fail.
+        let _ = writer.write_record(cells.map(|cell| escape_formulas(&cell)));
+    }
+    writer.into_inner().ok().and_then(|bytes| String::from_utf8(bytes).ok()).unwrap_or_default()
+}

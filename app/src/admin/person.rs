@@ -1,0 +1,139 @@
+//! Gathers what the console shows about one person, and has the changes that only their pages make.
+
+use std::net::IpAddr;
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
+use postern_core::model::{Event, EventKind, EventSource, GroupName, Network};
+
+use super::diagnosis::{Circumstances, Findings};
+use super::error::{AdminRefusal, Result};
+use super::groups::{GroupView, MAX_MEMBERSHIPS};
+use super::invitations::has_administrators_grants;
+use super::service::{AccountRef, AdminService, account_mut, record_change};
+use super::views::{AccountView, Invitation};
+use crate::applications::ApplicationAccess;
+use crate::audit::Action;
+use crate::oidc::Device;
+use crate::users::{Invitee, address_of, inviter_name};
+
+/// Everything about one person.
+#[derive(Clone, Debug)]
+pub(super) struct Person {
+    pub account: AccountView,
+    pub sign_in: Findings,
+    /// All applications, ordered by name.
+    pub applications: Vec<ApplicationAccess>,
+    /// Most recently used first.
+    pub devices: Vec<Device>,
+    /// The person's own activity log, newest first.
+    pub activity: Vec<Event>,
+    /// The person's groups.
+    pub groups: Vec<GroupView>,
+    /// The ids of the factors that are hardware tokens from the inventory.
+    pub token_factors: Vec<String>,
+    /// Who has sent the invitation, until it is accepted.
+    pub inviter: Option<String>,
+    /// Whether the invitation is one that only an administrator may revoke or replace.
+    pub has_administrators_grants: bool,
+    /// Whether an email code alone does not sign the person in.
+    pub requires_second_factor: bool,
+    /// Whether this is the operator's own account.
+    pub is_operator: bool,
+}
+
+impl AdminService {
+    /// Loads a person. Rate limits are checked for the network of their last sign-in. `mail_failure` says why this
+    /// process cannot send email.
+    pub(super) async fn person(&self, account: AccountRef<'_>, mail_failure: Option<String>) -> Result<Person> {
+        self.require(ReadAccounts)?;
+        let found = self.find_account(account).await?;
+        let user = &found.user;
+        let now = self.backend.now();
+        let account = self.account(&found.id).await?;
+        let activity = self.activity.list(found.id, now).await?;
+        let circumstances = Circumstances { network: last_network(&activity), mail_failure };
+        let catalog = self.registry.current().await?;
+        let devices = InternalError::skip_unreadable(self.provider.devices(found.id, user).await.map(Some))?;
+        let mut groups = if account.groups.is_empty() { Vec::new() } else { self.groups().await? };
+        groups.retain(|group| account.groups.iter().any(|name| name.as_str() == group.name));
+        let inviter = match user.invitation() {
+            Some(invitation) => inviter_name(&mut self.backend.begin(), *invitation).await?,
+            None => None,
+        };
+        let tokens = user.account.iter().flat_map(|account| &account.hardware_tokens);
+        Ok(Person {
+            account,
+            sign_in: self.examine_account(&found, &circumstances).await?,
+            applications: catalog.explain_applications(&self.principal(user, &catalog)?, now),
+            devices: devices.unwrap_or_default(),
+            activity,
+            groups,
+            token_factors: tokens.map(|token| token.factor.to_string()).collect(),
+            inviter,
+            has_administrators_grants: has_administrators_grants(user),
+            requires_second_factor: assurance::requires_second_factor(user),
+            is_operator: self.actor().id == Some(found.id),
+        })
+    }
+
+    /// Sends a new invitation to somebody who has never signed in, also after the last one was revoked.
+    pub(super) async fn invite_again(&self, account: AccountRef<'_>) -> Result<Invitation> {
+        let mut user = self.find_target(SupportAccounts, account).await?.user;
+        let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
+        self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
+    }
+
+    /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
+    ///
+    /// # Errors
+    ///
+    /// See [`Self::apply`]. The groups to join must exist.
+    pub async fn change_groups(&self, account: AccountRef<'_>, join: &[GroupName], leave: &[GroupName]) -> Result<()> {
+        let id = self.find_target(ManageAccounts, account).await?.id;
+        let mut tx = self.backend.begin();
+        loop {
+            let mut edit = self.edit(&mut tx, id).await?;
+            let catalog = self.registry.read(&mut tx).await?;
+            let groups = catalog.groups();
+            let ids = &mut account_mut(&mut edit.user)?.groups;
+            ids.retain(|id| !groups.is_deleted(*id));
+            let mut events = Vec::new();
+            for group in leave.iter().filter_map(|name| groups.find(name)) {
+                if let Some(index) = ids.iter().position(|id| *id == group.id) {
+                    ids.remove(index);
+                    events.push(self.event(Action::GroupLeft).detail(&group.name));
+                }
+            }
+            for name in join {
+                let group = groups.find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?;
+                if ids.contains(&group.id) {
+                    continue;
+                }
+                if ids.len() >= MAX_MEMBERSHIPS {
+                    return Err(AdminRefusal::TooMany.into());
+                }
+                ids.push(group.id);
+                events.push(self.event(Action::GroupJoined).detail(&group.name));
+            }
+            if events.is_empty() {
+                return Ok(());
+            }
+            ids.sort();
+            for event in events {
+                record_change(&mut edit, event.into())?;
+            }
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+}
+
+fn last_network(activity: &[Event]) -> Option<Network> {
+    let sign_in = activity.iter().find(|event| matches!(event.kind, EventKind::SignedIn | EventKind::AccountMade))?;
+    let EventSource::Network(network) = &sign_in.source else { return None };
+    network.split('/').next()?.parse::<IpAddr>().ok().map(Network::from)
+}

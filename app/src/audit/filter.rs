@@ -1,0 +1,78 @@
+//! Decides which events a reader gets.
+
+use std::collections::HashSet;
+
+use postern_core::model::{Timestamp, UserId};
+
+use super::event::{Action, AuditEvent, AuditedApplication};
+
+/// Selects events. All conditions must hold.
+#[derive(Clone, Debug, Default)]
+pub struct AuditFilter {
+    /// The actor or the subject.
+    pub account: Option<UserId>,
+    pub application: Option<ApplicationFilter>,
+    /// Any of these.
+    pub actions: Option<Vec<Action>>,
+    pub search: Option<TextSearch>,
+    /// The earliest time, inclusive.
+    pub since: Option<Timestamp>,
+    /// The latest time, exclusive.
+    pub until: Option<Timestamp>,
+}
+
+impl AuditFilter {
+    /// Checks everything but the times, which limit what is read.
+    pub(super) fn matches(&self, event: &AuditEvent) -> bool {
+        self.account.is_none_or(|id| [event.actor.id, event.subject_id()].contains(&Some(id)))
+            && self.application.as_ref().is_none_or(|application| application.matches(event))
+            && self.actions.as_ref().is_none_or(|actions| actions.contains(&event.action))
+            && self.search.as_ref().is_none_or(|search| search.matches(event))
+    }
+}
+
+/// Selects the events of an application under all its names, and those of removed ones with the given name or id.
+#[derive(Clone, Debug)]
+pub struct ApplicationFilter {
+    /// What was given, both as an id and as a name.
+    pub given: AuditedApplication,
+    /// The application that has this id, name or host now.
+    pub current: Option<AuditedApplication>,
+}
+
+impl ApplicationFilter {
+    fn matches(&self, event: &AuditEvent) -> bool {
+        let has_name = |application: &AuditedApplication| event.application.as_ref() == Some(&application.name);
+        let has_id =
+            |application: &AuditedApplication| application.id.is_some() && application.id == event.application_id;
+        let is_current = |current| if event.application_id.is_some() { has_id(current) } else { has_name(current) };
+        has_name(&self.given) || has_id(&self.given) || self.current.as_ref().is_some_and(is_current)
+    }
+}
+
+/// Selects the events that contain a text, or are about somebody or something whose current name does.
+#[derive(Clone, Debug, Default)]
+pub struct TextSearch {
+    /// In lower case.
+    pub text: String,
+    pub accounts: HashSet<UserId>,
+    /// Both the ids and the lower-case names, because old events have no id.
+    pub applications: HashSet<String>,
+}
+
+impl TextSearch {
+    fn matches(&self, event: &AuditEvent) -> bool {
+        let text = self.text.as_str();
+        let application = event.application_id.as_ref().or(event.application.as_ref());
+        let user_name = event.subject.as_ref().map(|subject| &subject.user_name);
+        let token = event.actor.token.as_ref().map(|token| &token.name);
+        let address = event.address.as_ref().map(ToString::to_string);
+        let lower_case = [user_name, event.application.as_ref(), event.network.as_ref(), event.request_id.as_ref()];
+        let mixed_case = [event.actor.name.as_ref(), token, address.as_ref(), event.detail.as_ref()];
+        [event.actor.id, event.subject_id()].iter().flatten().any(|id| self.accounts.contains(id))
+            || application.is_some_and(|application| self.applications.contains(application))
+            || event.action.name() == text
+            || lower_case.into_iter().flatten().any(|field| field.contains(text))
+            || mixed_case.into_iter().flatten().any(|field| field.to_lowercase().contains(text))
+    }
+}

@@ -1,0 +1,59 @@
+//! Pages that choose their frame. Other pages get that of a visitor or of an employee.
+
+use std::sync::{Arc, OnceLock};
+
+use leptos::prelude::*;
+
+use super::icon::IconName;
+
+/// A page that consists of one centred card. Its document has no navigation.
+#[component]
+pub fn CardPage(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+    choose(PageFrame::Card);
+    view! {
+        <main id="page" tabindex="-1" class=format!("card-page {class}").trim_end().to_owned()>
+            {children()}
+        </main>
+    }
+}
+
+/// A page of the admin console: one panel beside the sidebar.
+#[component]
+pub fn SidebarPage(sidebar: Sidebar, children: Children) -> impl IntoView {
+    choose(PageFrame::Console(sidebar));
+    view! { <main id="page" tabindex="-1">{children()}</main> }
+}
+
+/// The navigation of the admin console.
+#[derive(Clone, Debug)]
+pub struct Sidebar {
+    /// The links, in lists that rules divide.
+    pub lists: Vec<Vec<SidebarLink>>,
+    /// The name of the operator's role.
+    pub role: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct SidebarLink {
+    pub label: String,
+    pub path: &'static str,
+    pub icon: IconName,
+    /// How many items the page lists.
+    pub count: Option<String>,
+    pub is_current: bool,
+}
+
+pub(in crate::ui) enum PageFrame {
+    Card,
+    Console(Sidebar),
+}
+
+/// The context through which a page tells its document which frame it has chosen.
+#[derive(Clone, Default)]
+pub(in crate::ui) struct ChosenFrame(pub Arc<OnceLock<PageFrame>>);
+
+fn choose(frame: PageFrame) {
+    if let Some(ChosenFrame(chosen)) = use_context() {
+        chosen.get_or_init(|| frame);
+    }
+}

@@ -1,0 +1,66 @@
+//! What the pages of the admin console cost in a running server.
+
+use axum::body::Bytes;
+use http::header::{COOKIE, HOST};
+use http::{Method, Request};
+use postern_core::model::UserId;
+use postern_core::testing::Authenticator;
+use serde_json::json;
+use testkit::browser::Browser;
+use testkit::operator::Postern;
+use testkit::smtp::SmtpServer;
+
+use crate::load::{Measurement, Server};
+
+/// The headings of the times that [`measure`] returns.
+pub const PAGES: [&str; 4] = ["Overview", "People", "People, searched", "A person"];
+
+const REQUESTS: usize = 50;
+
+/// Starts a server, and returns the CPU time of each of [`PAGES`], in milliseconds, with that of Redis. `administrator`
+/// is the address of an account that this creates.
+pub async fn measure(postern: &mut Postern, administrator: &str, person: UserId) -> Vec<f64> {
+    let mail = SmtpServer::start().await;
+    let origin = postern.process.origin();
+    postern.process.set("POSTERN_PUBLIC_ORIGIN", &origin);
+    postern.process.set("POSTERN_SMTP_URL", &mail.url());
+    postern.process.set("POSTERN_MAIL_FROM", "Postern <mfa@example.org>");
+    let mut server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
+    server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
+    let mut browser = appoint_administrator(postern, &mail, administrator).await;
+
+    let mut times = Vec::new();
+    for path in ["/admin", "/admin/people", "/admin/people?search=a.test", &format!("/admin/people/person?id={person}")]
+    {
+        // The first request also loads the list of people into memory.
+        assert_eq!(browser.get(path).await.status, 200, "{path}");
+        let cookies: Vec<_> = browser.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let request = Request::get(path).header(HOST, origin.trim_start_matches("http://"));
+        let request = request.header(COOKIE, cookies.join("; ")).body(Bytes::new()).expect("a request");
+        let Measurement { cpu, redis_cpu, .. } = server.run_load(vec![vec![request; REQUESTS]], 1).await;
+        times.push((cpu + redis_cpu) / 1e3);
+    }
+    times
+}
+
+/// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.
+async fn appoint_administrator(postern: &Postern, mail: &SmtpServer, address: &str) -> Browser {
+    let mut browser = Browser::new(postern.process.address, &postern.process.origin());
+    let mut inbox = mail.inbox(address);
+    let page = browser.open("/sign-in").await;
+    let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
+    browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await;
+
+    let mut key = Authenticator::new(1);
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let credential = key.create(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, "/security-keys/registration", credential).await.expect(201);
+    let account = postern.json(&["show", address]);
+    let fingerprint = account["factors"][0]["fingerprint"].as_str().expect("a key");
+    postern.accounts(&["role", "grant", address, "administrator", "--key", fingerprint]).expect("a role");
+
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let assertion = key.get(&options, &browser.origin, |_| {});
+    browser.api(Method::PUT, "/security-keys/authentication", assertion).await.expect(200);
+    browser
+}

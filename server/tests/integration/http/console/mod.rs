@@ -1,0 +1,12 @@
+//! The pages of the admin console.
+
+mod access;
+mod applications;
+mod audit;
+mod email;
+mod groups;
+mod overview;
+mod people;
+mod person;
+mod roles;
+mod tokens;

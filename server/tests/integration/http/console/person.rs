@@ -1,0 +1,203 @@
+//! A person's page, and the changes that it leads to.
+
+use postern_app::admin::{AccountView, AuditQuery};
+use postern_app::applications::ApplicationFields;
+use postern_app::users::Invitee;
+use postern_core::model::{GroupName, Language, Role};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::smtp::SmtpBehavior;
+use testkit::wait::until;
+
+use crate::http::accounts::{ADA, GRACE, Owner, forms, new_recovery_codes};
+use crate::http::accounts_step_up::STALE_SECS;
+use crate::http::admin_console::{application_fields, operator};
+
+const PAGE: &str = "/admin/people/person?id=grace.hopper";
+const CHANGE: &str = "/forms/admin/person/change";
+
+/// Returns a portal, an operator's browser, and Grace, who has an authenticator app.
+async fn portal(role: Role) -> (TestApp, Browser, Owner) {
+    let app = TestApp::open(Backend::Embedded).await;
+    let grace = Owner::sign_up(&app, GRACE).await;
+    let browser = operator(&app, Some(role)).await;
+    (app, browser, grace)
+}
+
+async fn account(app: &TestApp) -> AccountView {
+    app.services().admin.account(&GRACE).await.expect("an account")
+}
+
+fn group(name: &str) -> GroupName {
+    name.parse().expect("a group")
+}
+
+fn status(page: &TestResponse) -> String {
+    page.texts(".sign-in-status").concat()
+}
+
+/// Follows the link whose URL contains `part`.
+async fn follow(browser: &mut Browser, page: &TestResponse, part: &str) -> TestResponse {
+    let href = page.attribute(&format!("main a[href*='{part}']"), "href").expect(part);
+    browser.open(&href).await
+}
+
+async fn request_code(app: &TestApp) {
+    let mut browser = app.browser();
+    let page = browser.open("/sign-in").await;
+    browser.submit(&page, forms::SEND, &[("address", GRACE)]).await;
+}
+
+async fn wait_for_status(browser: &mut Browser, text: &str) -> String {
+    until(text, async || status(&browser.open(PAGE).await).contains(text)).await;
+    status(&browser.open(PAGE).await)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn person_without_a_passkey_cannot_sign_in_while_the_mail_server_is_down() {
+    let (mut app, mut browser, _) = portal(Role::HelpDesk).await;
+    assert!(status(&browser.open(PAGE).await).contains("grace.hopper can sign in. They have a second factor"));
+    app.mail.stop().await;
+    // The failure concerns somebody else, so only the state of the process shows it.
+    let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
+    app.services().admin.invite(invitee).await.expect("an invitation");
+    let grace = wait_for_status(&mut browser, "the mail server is not working").await;
+    assert!(grace.contains("grace.hopper cannot sign in."), "{grace}");
+    let ada = status(&browser.open(&format!("/admin/people/person?id={ADA}")).await);
+    assert!(ada.contains("may have trouble signing in") && ada.contains("What can still work: passkey."), "{ada}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn person_whose_address_is_rejected_cannot_sign_in() {
+    let (app, mut browser, _) = portal(Role::Auditor).await;
+    app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
+    app.advance(1);
+    request_code(&app).await;
+    let text = wait_for_status(&mut browser, "rejected the last email").await;
+    assert!(text.contains("cannot sign in.") && text.contains("550"), "{text}");
+}
+
+#[tokio::test]
+async fn rate_limit_of_the_network_of_the_last_sign_in_is_shown() {
+    let (app, mut browser, _) = portal(Role::Auditor).await;
+    for _ in 0..4 {
+        request_code(&app).await;
+    }
+    let text = status(&browser.open(PAGE).await);
+    assert!(text.contains("may have trouble") && text.contains("The network of their last sign-in"), "{text}");
+}
+
+#[tokio::test]
+async fn removing_the_only_factor_asks_first_and_says_so() {
+    let (app, mut browser, mut grace) = portal(Role::HelpDesk).await;
+    let page = browser.open(PAGE).await;
+    let question = follow(&mut browser, &page, "action=remove-factor").await;
+    let warning = "This is the only second factor of grace.hopper. Without it, they cannot sign in";
+    assert!(question.text().contains(warning), "{}", question.text());
+    new_recovery_codes(&mut grace.browser).await;
+    let question = follow(&mut browser, &page, "action=remove-factor").await;
+    assert!(question.text().contains("Without it, they need a recovery code or a recovery link"));
+    assert_eq!(account(&app).await.factors.len(), 2);
+
+    let page = browser.submit(&question, CHANGE, &[]).await;
+    assert!(page.text().contains("was removed from grace.hopper."));
+    assert!(status(&page).contains("They have only recovery codes left."));
+    assert!(page.texts(".activity li").concat().contains("Sign-in method removed by an operator"));
+}
+
+#[tokio::test]
+async fn recovery_removes_the_lost_factor_and_shows_the_link_once() {
+    let (app, mut browser, _) = portal(Role::HelpDesk).await;
+    let AccountView { id, factors, .. } = account(&app).await;
+    let action = "/forms/admin/person/recover";
+    let unknown = [("id", &*id), ("lost", &factors[0].id), ("lost", &id)];
+    assert_eq!(browser.post_form(action, &unknown).await.status, 303);
+    assert_eq!(account(&app).await.factors, factors, "a refused recovery changes nothing");
+
+    let issued = browser.post_form(action, &[("id", &id), ("lost", &factors[0].id)]).await;
+    let link = issued.texts("#secret").pop().expect("a link");
+    assert!(link.contains("ticket=") && account(&app).await.factors.is_empty());
+    let page = browser.open(PAGE).await;
+    assert!(status(&page).contains("Only the recovery link works.") && !page.body.contains(&link));
+}
+
+#[tokio::test]
+async fn each_application_says_why_it_is_allowed_or_refused() {
+    let (app, mut browser, _) = portal(Role::Auditor).await;
+    let admin = &app.services().admin;
+    admin.add_to_group(&GRACE, &group("staff")).await.expect("a group");
+    admin.add_to_group(&ADA, &group("it")).await.expect("a group");
+    for (name, who, level) in
+        [("Chat", "everyone", 1), ("Git", "group:it", 2), ("Payroll", "group:staff", 3), ("Wiki", "group:staff", 2)]
+    {
+        let fields = ApplicationFields { who: Some(vec![who.into()]), level: Some(level), ..application_fields(name) };
+        admin.register_application(&fields).await.expect("an application");
+    }
+    let page = browser.open(&format!("{PAGE}&tab=applications&url=shop.example.org")).await;
+    let reasons = ["Allowed for every account", "Not in it", "Needs a passkey", "Allowed through staff"];
+    assert_eq!(page.texts("td.second-line"), reasons);
+    assert_eq!(page.texts("td.end"), ["Email", "Second factor", "Passkey", "Second factor"]);
+    assert_eq!(page.texts("main .banner"), ["No rule covers the URL"]);
+    assert_eq!(browser.open(PAGE).await.texts("td.first-line"), ["Payroll", "Git", "Chat"]);
+}
+
+#[tokio::test]
+async fn groups_form_applies_only_its_own_changes_and_audits_each() {
+    let (app, mut browser, _) = portal(Role::Administrator).await;
+    let admin = &app.services().admin;
+    admin.add_to_group(&GRACE, &group("interns")).await.expect("a group");
+    admin.add_to_group(&ADA, &group("staff")).await.expect("a group");
+    let form = browser.open("/admin/people/person/groups?id=grace.hopper").await;
+    assert_eq!(form.attributes("[name=shown]", "value"), ["interns"]);
+    admin.add_to_group(&GRACE, &group("finance")).await.expect("a group");
+
+    let fields = [("id", GRACE), ("shown", "interns"), ("group", "staff")];
+    let response = browser.post_form("/forms/admin/person/groups", &fields).await;
+    assert!(browser.follow(response).await.text().contains("was added to staff and removed from interns."));
+    assert_eq!(account(&app).await.groups, [group("finance"), group("staff")]);
+    let events = admin.audit_events(&AuditQuery::default(), None).await.expect("events").items;
+    let details: Vec<_> = events.iter().take(2).map(|event| event.detail.as_deref()).collect();
+    assert_eq!(details, [Some("staff"), Some("interns")]);
+}
+
+#[tokio::test]
+async fn invitation_is_resent_revoked_and_sent_anew_on_the_persons_page() {
+    let (app, mut browser, _) = portal(Role::Administrator).await;
+    let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
+    app.services().admin.invite(invitee).await.expect("an invitation");
+    let page = browser.open("/admin/people/person?id=new@example.org").await;
+    assert!(status(&page).contains("The invitation is valid until"));
+    let page = browser.submit(&page, CHANGE, &[]).await;
+    assert!(page.text().contains("A new invitation is on its way to new@example.org."));
+    let question = follow(&mut browser, &page, "action=revoke-invitation").await;
+    let page = browser.submit(&question, CHANGE, &[]).await;
+    assert!(status(&page).contains("cannot sign in. The invitation was revoked."), "{}", status(&page));
+    let page = browser.submit(&page, CHANGE, &[]).await;
+    assert!(status(&page).contains("The invitation is valid until"));
+}
+
+#[tokio::test]
+async fn each_role_sees_only_the_controls_that_it_can_use() {
+    let controls = |page: &TestResponse| {
+        let has_link = |part: &&str| page.attribute(&format!("main a[href*='{part}']"), "href").is_some();
+        let parts = ["/recovery-link", "=remove-factor", "=disable", "/edit", "/person/groups", "/role", "=delete"];
+        parts.into_iter().filter(has_link).count()
+    };
+    for (role, on_grace, on_self) in [(Role::Administrator, 7, 5), (Role::HelpDesk, 4, 0), (Role::Auditor, 0, 0)] {
+        let (_app, mut browser, _) = portal(role).await;
+        let page = browser.open(PAGE).await;
+        assert_eq!((controls(&page), page.has_form(CHANGE)), (on_grace, role != Role::Auditor), "{role:?}");
+        assert_eq!(controls(&browser.open(&format!("/admin/people/person?id={ADA}")).await), on_self, "{role:?}");
+    }
+}
+
+#[tokio::test]
+async fn refusal_is_shown_only_on_the_page_of_its_person() {
+    let (app, mut browser, _) = portal(Role::Administrator).await;
+    let refused = browser.post_form(CHANGE, &[("id", ADA), ("operation", "disable")]).await;
+    assert!(browser.follow(refused).await.text().contains("This is the last administrator."));
+    assert!(!browser.open(PAGE).await.text().contains("last administrator"));
+    app.advance(STALE_SECS);
+    let question = browser.get("/admin/people/person/confirm?id=grace.hopper&action=disable").await;
+    assert_eq!(question.location().as_deref(), Some("/step-up"), "the step-up comes before the question");
+}
