@@ -7,5 +7,8 @@ import base from "./playwright.config.ts";
 export default defineConfig<Options>({
   ...base,
   timeout: 300_000,
-  projects: [{ name: "slow", grep: /@slow/ }],
+  projects: [
+    { name: "slow", grep: /@slow/ },
+    { name: "console without scripts", testDir: "tests/console", use: { javaScriptEnabled: false } },
+  ],
 });

@@ -1,13 +1,18 @@
 // The admin console.
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
-type Fields = Record<string, string | { file: string }>;
+/** Values by field name: a text or an option, the values of the checkboxes or the radio button to check, or a file. */
+export type Fields = Record<string, string | string[] | { file: string }>;
 
 export class Admin extends BasePage {
   constructor(page: Page, monitor: Monitor) {
     super(page, monitor, "/admin");
+  }
+
+  get main() {
+    return this.page.getByRole("main");
   }
 
   /** The rows of all tables on the page. */
@@ -20,35 +25,59 @@ export class Admin extends BasePage {
     return this.page.locator("#secret");
   }
 
+  /** The fingerprint of a key that awaits approval. */
+  get keyFingerprint() {
+    return this.page.locator("main dd code");
+  }
+
+  /** A link of the sidebar. Its name may be followed by a count. */
+  section(name: string) {
+    return this.page.getByRole("navigation", { name: "Admin console" }).getByRole("link", { name: new RegExp(`^${name}( [\\d,]+)?$`) });
+  }
+
+  link(name: string | RegExp, within: Locator = this.main) {
+    return within.getByRole("link", { name, exact: true });
+  }
+
+  button(name: string | RegExp, within: Locator = this.main) {
+    return within.getByRole("button", { name, exact: true });
+  }
+
   async go(path: string) {
     await this.navigate(() => this.page.goto(this.path + path));
   }
 
-  /** Submits the form that posts to `/forms/admin/{action}`. */
-  async submit(action: string, fields: Fields = {}) {
-    await this.submitForm(`form[action^="/forms/admin/${action}"]`, fields);
+  /** Follows the first link whose URL starts with `/admin{path}`. */
+  async follow(path: string) {
+    const href = await this.main.locator(`a[href^="${this.path}${path}"]`).first().getAttribute("href");
+    await this.navigate(() => this.page.goto(href ?? ""));
   }
 
-  /** Changes the account whose page is open. */
-  async change(operation: string, fields: Fields = {}) {
-    await this.submitForm(`form:has([name="operation"][value="${operation}"])`, fields);
+  /** Submits the form that posts to `/forms/admin/{action}`. Fields are found by name, which is the same in every language. */
+  async submit(action: string, fields: Fields = {}) {
+    await this.submitForm(this.page.locator(`form[action^="/forms/admin/${action}"]`).first(), fields);
   }
 
   /** Submits the page's search form. */
   async filter(fields: Fields) {
-    await this.submitForm('main form[method="get"]', fields);
+    await this.submitForm(this.page.locator('main form[method="get"]').first(), fields);
   }
 
-  /** Fields are found by name, so that the scenarios run in every language. */
-  private async submitForm(selector: string, fields: Fields) {
-    const form = this.page.locator(selector).first();
-    if (!(await form.isVisible())) await this.page.locator("details").filter({ has: form }).locator("summary").first().click();
-    for (const [name, value] of Object.entries(fields)) {
-      const field = form.locator(`[name="${name}"]`);
-      if (typeof value !== "string") await field.setInputFiles({ name: "file", mimeType: "text/plain", buffer: Buffer.from(value.file) });
-      else if (await field.evaluate((element) => element instanceof HTMLSelectElement)) await field.selectOption(value);
-      else await field.fill(value);
+  async submitForm(form: Locator, fields: Fields = {}) {
+    for (const [name, value] of Object.entries(fields)) await this.enter(form, name, value);
+    await this.navigate(() => form.locator('button[type="submit"]:visible').first().click());
+  }
+
+  private async enter(form: Locator, name: string, value: Fields[string]) {
+    const field = form.locator(`[name="${name}"]`);
+    if (Array.isArray(value)) {
+      for (const choice of value) await field.and(form.locator(`[value="${choice}"]`)).check();
+    } else if (typeof value !== "string") {
+      await field.setInputFiles({ name: "file", mimeType: "text/plain", buffer: Buffer.from(value.file) });
+    } else if (await field.evaluate((element) => element instanceof HTMLSelectElement)) {
+      await field.selectOption(value);
+    } else {
+      await field.fill(value);
     }
-    await this.navigate(() => form.locator('button[type="submit"]').click());
   }
 }

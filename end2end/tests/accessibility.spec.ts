@@ -1,7 +1,9 @@
 // Accessibility and layout. The slow tier checks every page in every state and language, the fast tier the main pages.
 import { allScenarios } from "../visual/all-scenarios.ts";
-import { COMPANY, test } from "../visual/company.ts";
+import { COMPANY } from "../visual/company.ts";
 import { companyScenarios } from "../visual/company-scenarios.ts";
+import { test } from "../visual/console.ts";
+import { consoleScenarios } from "../visual/console/all.ts";
 import { RULES, appPasswordScenario, applicationScenario } from "../visual/gate-scenarios.ts";
 import { inspect } from "../visual/inspect.ts";
 import { storeOutageScenario } from "../visual/scenarios.ts";
@@ -42,6 +44,12 @@ for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "
 
       for (const [name, scenario] of Object.entries(companyScenarios)) {
         test(`${name} pages of a company pass axe and do not overflow`, ({ company }) => scenario(company, inspect));
+      }
+
+      for (const [name, scenario] of consoleScenarios) {
+        test(`console ${name} pages pass axe and do not overflow`, async ({ adminConsole }) => {
+          await scenario(adminConsole, (state) => inspect(adminConsole.page, state));
+        });
       }
     });
 

@@ -64,7 +64,7 @@ async function acceptInvitation(company: Company, zoe: Employee, addMethod: (jou
   company.addApplications("Chat", "Expenses", "Files", "Wiki");
   const journey = new Journey(zoe.page);
   await journey.openLinkInEmail(await company.inviteInConsole(ZOE));
-  await expect(zoe.page.getByRole("main")).toContainText("Ada Okafor has invited you to join Alder & Finch");
+  await expect(zoe.page.getByRole("main")).toContainText(/@\S+ has invited you to join Alder & Finch/);
   await journey.click(zoe.button("Accept invitation"));
   await addMethod(journey);
   await expect(zoe.recoveryCodes.list).toHaveCount(10);

@@ -210,41 +210,46 @@ test.describe("with scripts", () => {
     await expect(vault.rows).toHaveCount(0);
   });
 
-  test("admin console's tabs, account search and application registration work by keyboard", { tag: "@slow" }, async ({ visitor, portal }) => {
+  test("admin console's sections, selection, menus and forms work by keyboard", { tag: "@slow" }, async ({ visitor, portal }) => {
     const { admin, page } = visitor;
-    const tab = (name: string) => () => page.getByRole("navigation", { name: "Administration" }).getByRole("link", { name });
-    const type = async (label: string, text: string) => {
-      await tabTo(admin, page.getByLabel(label, { exact: true }));
+    const section = (name: string) => () => admin.section(name);
+    const type = async (field: Locator, text: string) => {
+      await tabTo(admin, field);
       await page.keyboard.type(text);
     };
+    const toggle = async (control: Locator) => {
+      await tabTo(admin, control);
+      await page.keyboard.press("Space");
+    };
     await signInAsAdministrator(visitor, portal);
-    for (const name of ["Invitations", "Hardware tokens", "Audit log", "API tokens", "Overview", "Accounts"]) {
-      await enter(admin, tab(name));
-      await expect(tab(name)()).toHaveAttribute("aria-current", "page");
+    portal.groups("create", "staff");
+    for (const name of ["Groups", "Audit log", "Hardware tokens", "API tokens", "Settings", "Overview", "People"]) {
+      await enter(admin, section(name));
+      await expect(admin.section(name)).toHaveAttribute("aria-current", "page");
     }
 
-    await type("Name, address or ID", "grace");
-    await enter(admin, button("Search"));
-    await expect(admin.rows).toHaveCount(0);
-    // Tab selects the text of a field, so typing replaces it.
-    await type("Name, address or ID", "ada");
+    await type(page.getByRole("searchbox"), "ada");
     await admin.navigate(() => page.keyboard.press("Enter"));
+    await toggle(page.getByRole("checkbox", { name: "Select Ada Lovelace" }));
+    await enter(admin, button("Add to group"));
+    await type(page.getByRole("combobox", { name: "Group" }), "staff");
+    await enter(admin, button("Add to group"));
+    await admin.expectMessage("added to staff");
+
+    await enter(admin, section("People"));
+    await toggle(admin.button("Group"));
+    await enter(admin, () => page.locator(".menu:popover-open").getByRole("link", { name: /^staff/ }));
     await enter(admin, link("Ada Lovelace"));
     await admin.expectHeading("Ada Lovelace");
 
-    await enter(admin, tab("Applications"));
-    await type("Name", "Wiki");
-    await type("Redirect URIs", "https://wiki.example.org/callback");
-    await type("Minimum level", "3");
-    await tabTo(admin, page.locator("summary", { hasText: "More settings" }));
-    await page.keyboard.press("Enter");
-    await type("Maximum age of the factor (optional)", "10m");
-    await enter(admin, button("Register"));
+    await enter(admin, section("Applications"));
+    await enter(admin, () => admin.link("Add application").first());
+    await enter(admin, link("OpenID Connect"));
+    await type(page.getByLabel("Name"), "Wiki");
+    await type(page.getByLabel("Redirect URIs"), "https://wiki.example.org/callback");
+    await toggle(page.getByRole("checkbox", { name: /^staff/ }));
+    await enter(admin, button("Add application"));
     await expect(admin.secret).toBeVisible();
-    await enter(admin, link("Go to its settings"));
-    await admin.expectHeading("Wiki");
-    await expect(page.getByLabel("Minimum level")).toHaveValue("3");
-    await expect(page.getByLabel("Maximum age of the factor")).toHaveValue("10m");
   });
 });
 

@@ -77,8 +77,8 @@ test("pop-up keeps its opener through the sign-in", async ({ ada, client }) => {
 test("application registered in the console signs in by cross-site POST and form_post", async ({ visitor, portal, client, browser }) => {
   const { admin } = visitor;
   await signInAsAdministrator(visitor, portal);
-  await admin.go("/applications");
-  await admin.submit("applications/register", { name: "Notes", redirect_uris: `${client.origin}/callback`, admits: "everyone" });
+  await admin.go("/applications/new/openid-connect");
+  await admin.submit("applications/add-openid", { name: "Notes", redirect_uris: `${client.origin}/callback`, everyone: ["true"] });
   client.useCredentials(await admin.page.locator("#client-id").innerText(), await admin.secret.innerText());
   await client.startExample();
 

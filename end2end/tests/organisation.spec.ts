@@ -1,5 +1,4 @@
 // A company of 40 people runs Postern from the admin console.
-import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { hotpCode } from "../fixtures/authenticator.ts";
 import { Monitor } from "../fixtures/monitor.ts";
@@ -46,21 +45,22 @@ test.describe(() => {
       await ada.addKey();
       portal.accounts("role", "grant", ADA, "administrator");
       await admin.open();
-      portal.accounts("approve-key", ADA, await ada.page.locator("main dd code").innerText());
+      portal.accounts("approve-key", ADA, await admin.keyFingerprint.innerText());
       await admin.open();
-      await admin.expectHeading("Administration");
+      await admin.expectHeading("Overview");
     });
 
     await test.step("the portal has the company's logo and no vault", async () => {
-      await expect(ada.page.locator("header img")).not.toHaveJSProperty("naturalWidth", 0);
+      await expect(ada.page.locator(".brand img").first()).not.toHaveJSProperty("naturalWidth", 0);
       await expect(ada.page.getByRole("link", { name: "Vault" })).toHaveCount(0);
       expect((await ada.page.request.get("/vault")).status()).toBe(404);
     });
 
     await test.step("40 people are invited from a file", async () => {
-      const people = Array.from({ length: 40 }, (_, index) => `person${index + 1}@example.org,Person ${index + 1}`);
-      await admin.followLink("Invitations");
-      await admin.submit("invitations/import", { file: { file: ["address,name", ...people].join("\n") }, groups: "staff" });
+      const people = Array.from({ length: 40 }, (_, index) => `person${index + 1}@example.org,Person ${index + 1},staff`);
+      await admin.go("/people/import");
+      await admin.submit("invitations/preview", { file: { file: ["address,name,groups", ...people].join("\n") } });
+      await admin.press("Send 40 invitations");
       await admin.expectMessage("Invited: 40.");
       await expect(admin.rows).toHaveCount(40);
       expect((await mail?.read(PERSON_1, /invited/))?.html).toContain("#8a1c4a");
@@ -70,8 +70,8 @@ test.describe(() => {
       await first.signInByEmail(PERSON_1);
       await first.enrolTotp();
       await second.signInByEmail(PERSON_2);
-      await admin.followLink("Accounts");
-      await admin.filter({ status: "not-enrolled" });
+      await admin.go("/people");
+      await admin.followLink("No second factor 1");
       await expect(admin.rows).toHaveText([/Person 2/]);
     });
 
@@ -80,13 +80,15 @@ test.describe(() => {
       await expect(first.account.tiles.filter({ hasText: WIKI })).toBeVisible();
       await expect(await openWiki()).toHaveText(`Hello ${PERSON_1}`);
       await admin.followLink("Person 2", admin.rows);
-      await expect(admin.rows.filter({ hasText: WIKI })).toContainText("this needs level 2");
+      await expect(admin.rows.filter({ hasText: WIKI })).toContainText(/second factor/i);
     });
 
     await test.step("a hardware token is the second factor of somebody without a phone", async () => {
-      await admin.followLink("Hardware tokens");
+      await admin.go("/hardware-tokens/import");
       await admin.submit("hardware-tokens/import", { file: { file: KEY_FILE } });
-      await admin.submit("hardware-tokens/assign", { serial: "TK0002", account: "person2" });
+      await admin.followLink("Assign: TK0002");
+      await admin.filter({ search: PERSON_2 });
+      await admin.press("Assign token");
       await second.account.open();
       await second.account.followLink("Confirm token TK0002");
       await second.page.getByLabel("First code").fill("969429");
@@ -98,11 +100,12 @@ test.describe(() => {
     });
 
     await test.step("a lost phone is replaced with a recovery link", async () => {
-      await admin.followLink("Accounts");
+      await admin.go("/people");
       await admin.filter({ search: PERSON_1 });
       await admin.followLink("Person 1", admin.rows);
-      await admin.change("reset-factors");
-      await admin.change("recovery-link");
+      await admin.followLink("Issue recovery link");
+      await admin.main.getByRole("checkbox", { name: "Authenticator app" }).check();
+      await admin.press("Issue recovery link");
       portal.clock.advance(30);
       const recovery = first.at(await admin.secret.innerText());
       await recovery.open();
@@ -113,22 +116,19 @@ test.describe(() => {
     });
 
     await test.step("a leaver loses access with the next request, once the administrator has used her key again", async () => {
-      await admin.followLink("Back");
+      await admin.followLink("Back to Person 1");
       portal.clock.advance(11 * 60);
-      await admin.change("disable");
+      await admin.followLink("Disable");
       await ada.stepUp.touch();
-      await expect(ada.page.getByRole("main")).toContainText(PERSON_1);
-      await admin.press("Disable the account");
+      await admin.expectHeading("Disable Person 1?");
+      await admin.press("Disable");
       await expect(await openWiki()).toHaveText(/Sign in/);
     });
 
     await test.step("the audit log says who opened the application", async () => {
       await admin.followLink("Audit log");
-      await admin.filter({ application: WIKI });
-      await expect(admin.rows).toHaveText([/person1/, /person1/, /application.registered/]);
-      const download = ada.page.waitForEvent("download");
-      await ada.page.getByRole("link", { name: "Export as CSV" }).click();
-      expect((await readFile(await (await download).path(), "utf8")).match(/application\.opened/g)).toHaveLength(2);
+      await admin.filter({ search: "files", action: "opened" });
+      await expect(admin.main.getByRole("listitem")).toContainText([`Person 1 opened ${WIKI}.`, `Person 1 opened ${WIKI}.`]);
       await admin.submit("audit/verify");
       await admin.expectMessage("The audit log is intact");
     });
@@ -144,9 +144,10 @@ test.describe(() => {
     await visitor.overview.open();
     await admin.followLink("Admin");
     await admin.press("Open as demo administrator");
-    await admin.expectHeading("Administration");
-    await admin.followLink("Invitations");
-    await admin.submit("invitations/import", { file: { file: PERSON_1 } });
+    await admin.expectHeading("Overview");
+    await admin.go("/people/import");
+    await admin.submit("invitations/preview", { file: { file: PERSON_1 } });
+    await admin.submit("invitations/import");
     await admin.expectMessage("Invited: 1.");
   });
 });

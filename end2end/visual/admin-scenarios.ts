@@ -1,5 +1,4 @@
-// Scenarios for the admin console.
-import { expect } from "@playwright/test";
+// Scenarios for the way into the admin console. Its own pages are in `console/`.
 import type { Postern } from "../fixtures/postern.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
@@ -17,50 +16,24 @@ export async function signInAsAdministrator(visitor: Visitor, portal: Postern, c
   portal.accounts("role", "grant", ADA, "administrator");
   await admin.open();
   await checkpoint?.("admin-key-needed");
-  portal.accounts("approve-key", ADA, await page.locator("main dd code").innerText());
+  portal.accounts("approve-key", ADA, await admin.keyFingerprint.innerText());
   await admin.open();
 }
 
 export const adminScenarios: Record<string, Scenario> = {
-  async "admin console"(visitor, checkpoint, portal) {
-    const { admin, page } = visitor;
+  async "first administrator"(visitor, checkpoint, portal) {
+    const { admin } = visitor;
     await admin.open();
     await checkpoint("admin-demo");
     await signInAsAdministrator(visitor, portal, checkpoint);
     await checkpoint("admin-overview");
 
-    await admin.go("/invitations");
-    await admin.submit("invitations/import", { file: { file: "address,username\nnobody,\nbob@example.org,Not Valid" } });
-    await checkpoint("admin-invitations-bad-file");
-    await admin.submit("invitations/invite", { address: "grace@example.org", name: "Grace Hopper", groups: "staff, navy" });
-    await checkpoint("admin-invitations");
-
-    await admin.go("/hardware-tokens");
+    await admin.go("/hardware-tokens/import");
     await admin.submit("hardware-tokens/import", { file: { file: KEY_FILE } });
-    await admin.submit("hardware-tokens/assign", { serial: "TK0002", account: "nobody" });
-    await checkpoint("admin-hardware-tokens-no-account");
-    await admin.submit("hardware-tokens/assign", { account: "ada" });
-    await checkpoint("admin-hardware-tokens");
+    await admin.follow("/hardware-tokens/assign");
+    await admin.filter({ search: "ada" });
+    await admin.submit("hardware-tokens/assign");
     await visitor.at("/account/hardware-token").open();
     await checkpoint("hardware-token-confirm");
-
-    await admin.go("/accounts");
-    await checkpoint("admin-accounts");
-    await admin.followLink("Ada Lovelace", admin.rows);
-    await admin.change("add-group", { value: "staff" });
-    await checkpoint("admin-account");
-    await admin.change("revoke-role");
-    await checkpoint("admin-account-last-administrator");
-
-    await admin.go("/audit");
-    await admin.submit("audit/verify");
-    await checkpoint("admin-audit");
-    await admin.go("/api-tokens");
-    await page.getByRole("checkbox", { name: /accounts:read/ }).check();
-    await admin.submit("api-tokens/create", { name: "Personnel system" });
-    await expect(admin.secret).toBeVisible();
-    await checkpoint("admin-api-token-created");
-    await admin.go("/api-tokens");
-    await checkpoint("admin-api-tokens");
   },
 };

@@ -19,7 +19,7 @@ export interface Person {
   groups: string[];
 }
 
-const ADMINISTRATOR: Person = { name: "Ada Okafor", address: "ada@example.org", groups: [] };
+export const ADMINISTRATOR: Person = { name: "Ada Okafor", address: "ada@example.org", groups: [] };
 export const ZOE: Person = { name: "Zoë Martin", address: "zoe@example.org", groups: ["staff"] };
 export const BRUNO: Person = { name: "Bruno Keller", address: "bruno@example.org", groups: ["staff", "finance"] };
 export const CARMEN: Person = { name: "Carmen Ruiz", address: "carmen@example.org", groups: ["staff", "finance"] };
@@ -169,7 +169,7 @@ export class Company {
   }
 
   async newBrowser(person: Person, options: BrowserContextOptions = LAPTOP): Promise<Employee> {
-    const context = await this.browser.newContext({ baseURL: this.portal.origin, ...options });
+    const context = await this.browser.newContext({ baseURL: this.portal.origin, javaScriptEnabled: true, ...options });
     this.contexts.push(context);
     await new Proxy(context, this.portal).start();
     // A virtual authenticator would accept the autofill's offer without a click.
@@ -179,16 +179,24 @@ export class Company {
     return new Employee(person, await context.newPage(), new Monitor(this.portal.origin), this.mail);
   }
 
-  /** Lets a new administrator invite a person in the console. Returns the link in the email. */
-  async inviteInConsole({ name, address, groups }: Person): Promise<string> {
+  /** Makes Ada an administrator with an approved passkey. Ends on the console's overview. */
+  async appointAdministrator(): Promise<Employee> {
     const administrator = await this.join(ADMINISTRATOR);
-    const { admin, page } = administrator;
+    const { admin } = administrator;
     await administrator.addNewKey(KINDS["this device"]);
+    await administrator.saveCodes();
     this.portal.accounts("role", "grant", ADMINISTRATOR.address, "administrator");
     await admin.open();
-    this.portal.accounts("approve-key", ADMINISTRATOR.address, await page.locator("main dd code").innerText());
-    await admin.go("/invitations");
-    await admin.submit("invitations/invite", { address, name, groups: groups.join(", ") });
+    this.portal.accounts("approve-key", ADMINISTRATOR.address, await admin.keyFingerprint.innerText());
+    await admin.open();
+    return administrator;
+  }
+
+  /** Lets a new administrator invite a person in the console. Returns the link in the email. */
+  async inviteInConsole({ name, address, groups }: Person): Promise<string> {
+    const { admin } = await this.appointAdministrator();
+    await admin.go("/people/invite");
+    await admin.submit("invitations/invite", { address, name, groups });
     return this.invitationLink(address);
   }
 

@@ -2,8 +2,6 @@
 import { expect } from "@playwright/test";
 import { extract } from "../fixtures/form-client.ts";
 import type { Postern } from "../fixtures/postern.ts";
-import { ADA } from "../pages/visitor.ts";
-import { signInAsAdministrator } from "./admin-scenarios.ts";
 import type { Scenario } from "./scenarios.ts";
 
 const CALLBACK = "https://wiki.example.org/oauth2/callback";
@@ -25,35 +23,12 @@ async function redeem(portal: Postern, client_id: string, redirect_uri: string, 
 }
 
 export const oidcScenarios: Record<string, Scenario> = {
-  async "application registration"(visitor, checkpoint, portal) {
-    const { admin, account, page } = visitor;
-    await signInAsAdministrator(visitor, portal);
-    portal.accounts("group", "add", ADA, "staff");
-    await admin.go("/applications");
-    await checkpoint("admin-applications-new");
-    await admin.submit("applications/register", { name: "Wiki", redirect_uris: "https://wiki.example.org/*", who: "group:staff" });
-    await expect(page.locator('[name="redirect_uris"]')).toHaveAttribute("aria-invalid", "true");
-    await checkpoint("admin-applications-refused");
-    await admin.submit("applications/register", { redirect_uris: CALLBACK });
-    await expect(admin.secret).toBeVisible();
-    await checkpoint("admin-application-credentials");
-
-    const clientId = await page.locator("#client-id").innerText();
-    await visitor.at(authorizationPath({ client_id: clientId, redirect_uri: `${CALLBACK}/` })).open();
+  async "registered application"(visitor, checkpoint, portal) {
+    const { account, page } = visitor;
+    const { client_id = "" } = portal.apps("add", "Wiki", "--redirect-uri", CALLBACK, "--level", "1");
+    await visitor.signInByEmail();
+    await visitor.at(authorizationPath({ client_id, redirect_uri: `${CALLBACK}/` })).open();
     await checkpoint("oidc-bad-request");
-    await admin.go(`/application?id=${clientId}`);
-    await expect(admin.rows).toContainText(`${CALLBACK}/`);
-    await admin.filter({ account: "ada" });
-    await expect(page.getByText('["staff"]')).toBeVisible();
-    await checkpoint("admin-application");
-    await admin.submit("applications/replace-secret");
-    await expect(admin.secret).toBeVisible();
-    await admin.go(`/application?id=${clientId}`);
-    await checkpoint("admin-application-two-secrets");
-    await admin.submit("applications/remove-previous-secret");
-    await expect(page.locator('form[action^="/forms/admin/applications/replace-secret"]')).toBeAttached();
-    await admin.go("/applications");
-    await checkpoint("admin-applications");
     await account.open();
     await expect(page.getByRole("link", { name: "Wiki" })).toHaveAttribute("href", /^https:\/\/wiki\.example\.org\/?$/);
     await checkpoint("account-applications");

@@ -3,8 +3,10 @@ import { allScenarios } from "./all-scenarios.ts";
 import { RULES, appPasswordScenario, applicationScenario } from "./gate-scenarios.ts";
 import { join } from "node:path";
 import type { Page } from "../fixtures/test.ts";
-import { COMPANY, test } from "./company.ts";
+import { COMPANY } from "./company.ts";
 import { companyScenarios } from "./company-scenarios.ts";
+import { test } from "./console.ts";
+import { consoleScenarios } from "./console/all.ts";
 import { WIDTHS } from "./inspect.ts";
 import { storeOutageScenario } from "./scenarios.ts";
 
@@ -33,6 +35,12 @@ test.describe(() => {
 
   for (const [name, scenario] of Object.entries(companyScenarios)) {
     test(`${name} pages of a company are captured`, ({ company }) => scenario(company, screenshot));
+  }
+
+  for (const [name, scenario] of consoleScenarios) {
+    test(`console ${name} pages are captured`, async ({ adminConsole }) => {
+      await scenario(adminConsole, (state) => screenshot(adminConsole.page, state));
+    });
   }
 });
 

@@ -1,0 +1,80 @@
+// Groups, hardware tokens and API tokens.
+import { expect } from "@playwright/test";
+import type { AdminConsole, ConsoleScenario } from "../console.ts";
+
+export const KEY_FILE = ["serial,seed,type", ...["hotp", "totp", "totp", "totp"].map((type, index) => `TK000${index + 1},${String(index + 1).repeat(40)},${type}`)].join("\n");
+
+async function openGroup(admin: AdminConsole, name: string) {
+  await admin.go("/groups");
+  await admin.click(admin.link(name));
+}
+
+export const groupsScenarios: Record<string, ConsoleScenario> = {
+  async "groups"(admin, checkpoint) {
+    admin.company.addApplications();
+    admin.inviteMany();
+    admin.company.portal.groups("describe", "staff", "Everybody with a contract of employment");
+    await admin.go("/groups");
+    await checkpoint("console-groups");
+    await openGroup(admin, "staff");
+    await checkpoint("console-group");
+    await admin.follow("/groups/delete");
+    await checkpoint("console-group-delete-in-use");
+
+    await openGroup(admin, "sales");
+    await admin.follow("/groups/add-people");
+    await admin.main.locator('[name="person"]:enabled').first().check();
+    await checkpoint("console-group-add-people");
+    await openGroup(admin, "sales");
+    await admin.follow("/groups/edit");
+    await admin.submit("groups/change", { name: "Staff" });
+    await checkpoint("console-group-name-taken");
+    await openGroup(admin, "sales");
+    await admin.follow("/groups/delete");
+    await checkpoint("console-group-delete");
+
+    await admin.go("/groups/new");
+    await checkpoint("console-group-new");
+    await admin.submit("groups/create", { name: "interns" });
+    await checkpoint("console-group-empty");
+  },
+
+  async "groups: hardware tokens"(admin, checkpoint) {
+    admin.inviteMany();
+    await admin.go("/hardware-tokens");
+    await checkpoint("console-hardware-tokens-empty");
+    await admin.follow("/hardware-tokens/new");
+    await admin.submit("hardware-tokens/add", { serial: "TK0009", seed: "too short" });
+    await checkpoint("console-hardware-token-bad-seed");
+    await admin.go("/hardware-tokens/import");
+    await checkpoint("console-hardware-token-import");
+    await admin.submit("hardware-tokens/import", { file: { file: KEY_FILE } });
+
+    await admin.follow("/hardware-tokens/assign?id=TK0002");
+    await admin.submit("hardware-tokens/assign");
+    await checkpoint("console-hardware-token-assign-nobody");
+    await admin.filter({ search: "grace" });
+    await checkpoint("console-hardware-token-assign");
+    await admin.submit("hardware-tokens/assign");
+    await checkpoint("console-hardware-tokens");
+    await admin.follow("/hardware-tokens/take-back");
+    await checkpoint("console-hardware-token-take-back");
+    await admin.go("/hardware-tokens/delete?id=TK0001");
+    await checkpoint("console-hardware-token-delete");
+  },
+
+  async "groups: API tokens"(admin, checkpoint) {
+    await admin.go("/api-tokens");
+    await checkpoint("console-api-tokens-empty");
+    await admin.follow("/api-tokens/new");
+    await admin.submit("api-tokens/create", { name: "Personnel system" });
+    await checkpoint("console-api-token-no-scope");
+    await admin.submit("api-tokens/create", { scope: ["accounts:read", "accounts:support"] });
+    await expect(admin.secret).toBeVisible();
+    await checkpoint("console-api-token-created");
+    await admin.go("/api-tokens");
+    await checkpoint("console-api-tokens");
+    await admin.follow("/api-tokens/revoke");
+    await checkpoint("console-api-token-revoke");
+  },
+};
