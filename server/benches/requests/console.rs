@@ -13,7 +13,8 @@ use testkit::smtp::SmtpServer;
 use crate::load::{Measurement, Server};
 
 /// The headings of the times that [`measure`] returns.
-pub const PAGES: [&str; 4] = ["Overview", "People", "People, searched", "A person"];
+pub const PAGES: [&str; 8] =
+    ["Overview", "People", "People, searched", "A person", "Groups", "An application", "Its people", "Audit search"];
 
 const REQUESTS: usize = 50;
 
@@ -29,9 +30,20 @@ pub async fn measure(postern: &mut Postern, administrator: &str, person: UserId)
     server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
     let mut browser = appoint_administrator(postern, &mail, administrator).await;
 
+    let application = add_application(postern, administrator);
+    let paths: [&str; PAGES.len()] = [
+        "/admin",
+        "/admin/people",
+        "/admin/people?search=a.test",
+        &format!("/admin/people/person?id={person}"),
+        "/admin/groups",
+        &format!("/admin/applications/application?id={application}"),
+        &format!("/admin/applications/application?id={application}&tab=people"),
+        "/admin/audit?search=nothing-matches",
+    ];
+
     let mut times = Vec::new();
-    for path in ["/admin", "/admin/people", "/admin/people?search=a.test", &format!("/admin/people/person?id={person}")]
-    {
+    for path in paths {
         // The first request also loads the list of people into memory.
         assert_eq!(browser.get(path).await.status, 200, "{path}");
         let cookies: Vec<_> = browser.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
@@ -41,6 +53,15 @@ pub async fn measure(postern: &mut Postern, administrator: &str, person: UserId)
         times.push((cpu + redis_cpu) / 1e3);
     }
     times
+}
+
+/// Adds an application that admits everyone, and returns its id.
+fn add_application(postern: &Postern, name: &str) -> String {
+    let args = ["apps", "add", name, "--redirect-uri", "https://forge.example.org/callback", "--json"];
+    let output = postern.process.command(&args).output().expect("the binary is built");
+    assert!(output.status.success(), "{output:?}");
+    let added: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    added["id"].as_str().expect("an id").to_owned()
 }
 
 /// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.
