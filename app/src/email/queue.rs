@@ -308,13 +308,13 @@ impl EmailQueue {
     }
 
     /// Returns the global rate limit that applies when the emails of a lane are delivered. Urgent emails are limited at
-    /// request time instead. Mass emails have a separate counter, because an import could otherwise use up everybody's
-    /// codes and notifications.
+    /// request time instead. Mass emails wait while half of the limit is used, because an import could otherwise use up
+    /// everybody's codes and notifications.
     fn delivery_limit(&self, lane: Lane) -> Option<(Key, Window)> {
         let (key, window) = self.global_limit()?;
         match lane {
             Lane::Bulk => Some((key, window)),
-            Lane::Mass => Some((tables::all_mass_emails(), window)),
+            Lane::Mass => Some((key, Window { limit: window.limit.div_ceil(2), ..window })),
             Lane::Urgent | Lane::Logout | Lane::FollowUp => None,
         }
     }

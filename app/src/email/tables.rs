@@ -70,7 +70,7 @@ pub(super) fn last_sent() -> RecordKey<Timestamp> {
     RecordKey::new(SLOT, "email-sent")
 }
 
-/// The window of all emails of the portal, except invitations and reminders.
+/// The window of all emails of the portal.
 pub(super) fn all_sends() -> Key {
     Key::new(SLOT, "sends")
 }
@@ -78,11 +78,6 @@ pub(super) fn all_sends() -> Key {
 /// The window of all requests that are served only for known addresses.
 pub(super) fn all_known_address_sends() -> Key {
     Key::new(SLOT, "known-address-sends")
-}
-
-/// The window of all invitations and reminders.
-pub(super) fn all_mass_emails() -> Key {
-    Key::new(SLOT, "mass-emails")
 }
 
 fn recipient(lookup: &LookupKey, to: &EmailAddress) -> String {

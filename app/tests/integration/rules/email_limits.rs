@@ -147,19 +147,32 @@ async fn network_and_global_email_limits_are_configurable() {
 }
 
 #[tokio::test]
-async fn import_over_the_global_limit_leaves_codes_and_notifications() {
-    let app = TestApp::with(Settings { emails_per_hour: Some(2), ..Settings::default() }).await;
-    let file = "address\nbob@example.org\neve@example.org";
+async fn import_over_the_global_limit_leaves_half_for_codes_and_notifications() {
+    let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
+    let file = "address\nbob@example.org\neve@example.org\nida@example.org\nmax@example.org";
     app.portal.admin.import_invitations(file, &[], Language::English).await.done();
     let emails = &app.portal.emails;
     let now = app.now();
-    for _ in 0..2 {
+    // Deliveries that were in progress when the half was reached do not use the other half.
+    for _ in 0..4 {
         let job = app.store.lease(Lane::Mass, now + HOUR, now).await.expect("a store").expect("an invitation");
         emails.count_delivery(job.id.lane).await.expect("a store");
     }
     assert_eq!(emails.next_delivery_at(Lane::Mass).await.expect("a store"), Some(now + HOUR));
     assert_eq!(emails.next_delivery_at(Lane::Bulk).await.expect("a store"), None);
+    assert_eq!(emails_from(&app, network(1), |n| format!("reader{n}@example.org"), 4).await, 2);
+}
+
+#[tokio::test]
+async fn invitations_wait_while_codes_have_used_half_of_the_global_limit() {
+    let app = TestApp::with(Settings { emails_per_hour: Some(4), ..Settings::default() }).await;
+    let next_invitation_at = async || app.portal.emails.next_delivery_at(Lane::Mass).await.expect("a store");
     app.visitor().await.request_code(ADA).await.done();
+    assert_eq!(next_invitation_at().await, None);
+    app.visitor().await.request_code("bob@example.org").await.done();
+    assert_eq!(next_invitation_at().await, Some(app.now() + HOUR));
+    app.advance(HOUR);
+    assert_eq!(next_invitation_at().await, None);
 }
 
 fn limit_of(refusal: Refusal) -> SendLimit {
