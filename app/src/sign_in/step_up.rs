@@ -145,7 +145,8 @@ pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, chal
 }
 
 pub fn confirmed_step(form: RefusedForm) -> AnyView {
-    let fields = form.echoed.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> });
+    let hidden = |(name, value)| view! { <input type="hidden" name=name value=value /> };
+    let fields = form.resubmitted_fields().into_iter().map(hidden);
     let resubmit = form.summary.map(|summary| {
         let details = details(&summary);
         let kind = if summary.is_destructive { Kind::Danger } else { Kind::Filled };

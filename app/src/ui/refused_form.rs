@@ -80,9 +80,15 @@ impl RefusedForm {
         self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
     }
 
+    /// Returns the fields with which the form is resubmitted. Empty ones are left out, because a list of checkboxes that
+    /// was missing would otherwise come back with one empty entry.
+    pub fn resubmitted_fields(&self) -> EchoedFields {
+        self.echoed.iter().filter(|(_, value)| !value.is_empty()).cloned().collect()
+    }
+
     /// Returns the body with which the form would be resubmitted.
     pub(super) fn echoed_body(&self) -> String {
-        form_urlencoded::Serializer::new(String::new()).extend_pairs(&self.echoed).finish()
+        form_urlencoded::Serializer::new(String::new()).extend_pairs(self.resubmitted_fields()).finish()
     }
 }
 
