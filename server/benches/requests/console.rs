@@ -18,9 +18,9 @@ pub const PAGES: [&str; 8] =
 
 const REQUESTS: usize = 50;
 
-/// Starts a server, and returns the CPU time of each of [`PAGES`], in milliseconds, with that of Redis. `administrator`
-/// is the address of an account that this creates.
-pub async fn measure(postern: &mut Postern, administrator: &str, person: UserId) -> Vec<f64> {
+/// Starts a server, and returns the CPU time of each of [`PAGES`], in milliseconds, with that of Redis. Each `run`
+/// on a store, counted from 1, creates its own administrator and application.
+pub async fn measure(postern: &mut Postern, run: u8, person: UserId) -> Vec<f64> {
     let mail = SmtpServer::start().await;
     let origin = postern.process.origin();
     postern.process.set("POSTERN_PUBLIC_ORIGIN", &origin);
@@ -28,9 +28,9 @@ pub async fn measure(postern: &mut Postern, administrator: &str, person: UserId)
     postern.process.set("POSTERN_MAIL_FROM", "Postern <mfa@example.org>");
     let mut server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
     server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
-    let mut browser = appoint_administrator(postern, &mail, administrator).await;
+    let mut browser = appoint_administrator(postern, &mail, run).await;
 
-    let application = add_application(postern, administrator);
+    let application = add_application(postern, &format!("Forge {run}"));
     let paths: [&str; PAGES.len()] = [
         "/admin",
         "/admin/people",
@@ -65,14 +65,15 @@ fn add_application(postern: &Postern, name: &str) -> String {
 }
 
 /// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.
-async fn appoint_administrator(postern: &Postern, mail: &SmtpServer, address: &str) -> Browser {
+async fn appoint_administrator(postern: &Postern, mail: &SmtpServer, run: u8) -> Browser {
+    let address = &format!("admin-{run}@example.org");
     let mut browser = Browser::new(postern.process.address, &postern.process.origin());
     let mut inbox = mail.inbox(address);
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;
     browser.submit(&page, "/forms/sign-in/check", &[("code", &inbox.next_code().await)]).await;
 
-    let mut key = Authenticator::new(1);
+    let mut key = Authenticator::new(run);
     let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
     let credential = key.create(&options, &browser.origin, |_| {});
     browser.api(Method::PUT, "/security-keys/registration", credential).await.expect(201);

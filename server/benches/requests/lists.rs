@@ -38,7 +38,7 @@ pub async fn measure() {
         let mut present = (1, 0);
         let person: UserId = services.admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
         drop((services, store));
-        for (accounts, events) in SIZES {
+        for (run, (accounts, events)) in (1..).zip(SIZES) {
             let (services, store) = postern.services().await;
             let admin = &services.admin;
             copy_account(&*store, &template, accounts - present.0).await;
@@ -91,7 +91,7 @@ pub async fn measure() {
 
             // Only one process at a time can open the embedded store.
             drop((services, store));
-            let times = console::measure(&mut postern, &format!("admin-{accounts}@example.org"), person).await;
+            let times = console::measure(&mut postern, run, person).await;
             let times: Vec<_> = times.iter().map(|time| format!("{time:.1} ms")).collect();
             page_rows.push(format!("| {kind} | {accounts} | {events} | {} |", times.join(" | ")));
         }
