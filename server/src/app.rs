@@ -434,8 +434,7 @@ impl Process for RunningProcess {
     }
 
     fn mail_failure(&self) -> Option<String> {
-        let state = self.mail.health().state();
-        if state.is_up() { None } else { state.last_failure.map(|(_, reason)| reason) }
+        self.mail.health().failure()
     }
 
     fn mail_server(&self) -> Option<MailServer> {

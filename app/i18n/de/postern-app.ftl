@@ -192,6 +192,7 @@ duration-hours =
        *[other] { $count } Stunden
     }
 duration-timeout-days = { $count } Tagen
+duration-period-days = { $count } Tage
 
 ## Session
 
@@ -2210,17 +2211,20 @@ import-too-many-columns = Die Zeile hat mehr als { $count } Werte. Löschen Sie 
 import-not-utf-8 = Der Text ist nicht in UTF-8 codiert, sodass Zeichen verloren gingen. Speichern Sie die Datei als UTF-8. Wählen Sie in Excel den Dateityp „CSV UTF-8“.
 import-open-quote = Ein Anführungszeichen wird geöffnet und nie geschlossen.
 import-no-address-column = Die Datei hat keine Spalte mit E-Mail-Adressen. Nennen Sie sie in der ersten Zeile „email“.
+import-no-address = Die E-Mail-Adresse fehlt.
+import-invalid-address = „{ $value }“ ist keine gültige E-Mail-Adresse.
 import-unknown-status = Der Status „{ $value }“ ist unbekannt. Verwenden Sie „active“ oder „suspended“ oder löschen Sie die Spalte.
 import-invalid-group = „{ $name }“ ist kein Gruppenname. Ein Name hat bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche und keine Leerzeichen. Trennen Sie Gruppen mit Kommas.
 import-skipped-inactive = Übersprungen, weil die Person in der Datei als gesperrt oder deaktiviert markiert ist.
 import-skipped-no-address = Übersprungen, weil die Person keine E-Mail-Adresse hat.
 import-skipped-has-account = Übersprungen, weil die Person ein Konto hat. Das Konto bleibt unverändert.
 import-groups-given = Vergebene Gruppen: { $groups }
-import-groups-created = Neue Gruppen, die angelegt wurden: { $groups }
+import-groups-created = Neue Gruppen, die erstellt wurden: { $groups }
 import-groups-removed = Aus früheren Einladungen entfernte Gruppen: { $groups }
 import-ignored-columns = Ignorierte Spalten: { $columns }
 import-more-entries = und { $count } weitere
-import-duplicate = Ein früherer Eintrag hat dieselbe Adresse, denselben Benutzernamen, dieselbe Seriennummer oder denselben Seed.
+import-duplicate = Ein früherer Eintrag hat dieselbe Seriennummer oder denselben Seed.
+import-listed-before = „{ $value }“ ist schon aufgeführt ({ $place }).
 import-address-reserved = Die Adresse ist für ein früheres Konto reserviert. Geben Sie sie zuerst frei.
 import-name-taken = Der Benutzername ist vergeben.
 import-not-xml = Das XML ist fehlerhaft oder hat eine Dokumenttypdeklaration (Zeile { $line }).
@@ -2240,8 +2244,6 @@ import-more-problems = Weitere Probleme: { $count }
 ## Admin console
 
 admin-title = Verwaltung
-admin-overview = Übersicht
-admin-audit = Audit-Protokoll
 admin-no-access = Sie haben keinen Zugang zu dieser Seite
     .text = Sie brauchen eine Verwaltungsrolle, die das erlaubt. Ein Administrator kann sie vergeben.
 admin-key-needed = Ihre Rolle braucht einen bestätigten Sicherheitsschlüssel
@@ -2263,7 +2265,10 @@ admin-grant-role = Rolle vergeben
 admin-reason-disabled = Das Konto ist deaktiviert.
 
 admin-invited = Eine Einladung wurde an { $address } gesendet.
-admin-invitation-report = Eingeladen: { $invited }. Schon eingeladen: { $already_invited }. Schon mit Konto: { $have_account }. Inaktiv oder ohne Adresse: { $skipped }.
+admin-invitation-report = Eingeladen: { $count }.
+    .already-invited = Schon eingeladen: { $count }.
+    .have-account = Schon mit Konto: { $count }.
+    .inactive = Inaktiv oder ohne Adresse: { $count }.
 
 admin-token-report = Importiert: { $imported }. Schon bekannt: { $already_known }. Übersprungen: { $skipped }.
 
@@ -2273,7 +2278,7 @@ admin-action = Aktion
 admin-refusal-forbidden = Dafür haben Sie keine Berechtigung.
 admin-refusal-key-not-confirmed = Für Ihre Rolle ist kein Sicherheitsschlüssel bestätigt.
 admin-refusal-invalid-token = Das Verwaltungs-Token fehlt, ist falsch, ist abgelaufen oder wurde widerrufen.
-admin-refusal-not-with-token = Ein Admin-Token kann keine Rolle vergeben, keinen Schlüssel dafür bestätigen und kein Konto mit einer Rolle aktivieren. Verwenden Sie die Konsole oder die Kommandozeile.
+admin-refusal-not-with-token = Ein Verwaltungs-Token kann keine Rolle vergeben, keinen Schlüssel dafür bestätigen und kein Konto mit einer Rolle aktivieren. Verwenden Sie die Konsole oder die Kommandozeile.
 admin-refusal-own-account = Mit Ihrem eigenen Konto können Sie das hier nicht tun. Verwenden Sie Ihre Seiten „Sicherheit“ und „Profil“ oder fragen Sie einen anderen Administrator.
 admin-refusal-no-account = Dieses Konto gibt es nicht.
 admin-refusal-ambiguous = Mehrere Konten haben oder hatten diese Adresse. Verwenden Sie einen Benutzernamen oder eine ID.
@@ -2323,7 +2328,7 @@ oidc-sample-again = Erneute Bestätigung eines Faktors verlangen
 ## OpenID Connect: what operators see
 
 application-expects-name = Erlaubt sind bis zu 40 Zeichen.
-application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netz setzen Sie allow_http (--allow-http).
+application-expects-redirect-uris = Erlaubt sind bis zu 10 vollständige URIs ohne Platzhalter oder Fragment: https, http auf localhost oder das Schema einer nativen App. Für http in einem privaten Netzwerk setzen Sie allow_http (--allow-http).
 application-expects-url = Erlaubt ist eine vollständige URL mit http oder https.
 application-expects-level = Erlaubt ist 1, 2 oder 3.
 application-expects-fresh = Erlaubt ist eine Dauer von 30s bis 30d, zum Beispiel 10m.
@@ -2336,7 +2341,7 @@ application-expects-paths = Erlaubt sind bis zu 20 Regeln.
 application-expects-path-rule = Die Regel für { $path } braucht ein wörtliches Präfix wie /admin, Methoden in Großbuchstaben und entweder public oder gültige Werte für who, level und fresh.
 application-expects-path-order = Eine frühere Regel nimmt der Regel für { $path } Anfragen weg. Nennen Sie speziellere Pfade zuerst.
 application-expects-path-below-root = Eine Regel für / würde die Einstellungen der Anwendung selbst ersetzen. Sie darf nur öffentlich sein, nach den Pfaden, die geschützt bleiben.
-application-expects-public = Das lässt sich nicht ändern. Legen Sie stattdessen eine weitere Anwendung an.
+application-expects-public = Das lässt sich nicht ändern. Fügen Sie stattdessen eine weitere Anwendung hinzu.
 application-expects-scopes = Erlaubt sind profile, email, groups und offline_access.
 application-expects-refresh-lifetime = Erlaubt ist eine Dauer von 1h bis 365d, zum Beispiel 90d.
 application-expects-other-connection = Das gehört zu einer anderen Art der Anbindung. Eine Anwendung hat entweder Hosts oder Weiterleitungs-URIs.
@@ -2344,17 +2349,17 @@ application-host-outside-cookie-domains = Der Host { $host } liegt außerhalb vo
 application-host-of-portal = { $host } ist der Host von Postern selbst.
 application-host-in-rules-file = Der Host { $host } wird von gate.rules_file abgedeckt. Ein Host steht entweder in dieser Datei oder in einer gespeicherten Anwendung.
 application-host-taken = Der Host { $host } gehört zur Anwendung { $name }.
-application-warning-host = Bis das behoben ist, lässt er niemanden zu.
-application-warning-strangers = Jedes Konto ist zugelassen, und jeder kann eines anlegen (sign_up).
-application-warning-nobody = Niemand ist zugelassen.
-application-warning-level-3 = Wessen Postfach sign_up zulässt, kann ein Konto anlegen und einen Schlüssel hinzufügen. Lassen Sie für Stufe 3 nur Gruppen zu.
-application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netz verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
-application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, sie lässt also niemanden zu.
+application-warning-host = Bis das behoben ist, hat darüber niemand Zugang.
+application-warning-strangers = Alle mit Konto haben Zugang, und jeder kann ein Konto erstellen (sign_up).
+application-warning-nobody = Niemand hat Zugang.
+application-warning-level-3 = Wer ein Postfach hat, das sign_up erlaubt, kann ein Konto erstellen und einen Schlüssel hinzufügen. Geben Sie auf Stufe 3 nur Gruppen Zugang.
+application-warning-http = Weiterleitungs-URIs dürfen http in einem privaten Netzwerk verwenden, wo Codes unverschlüsselt übertragen werden (allow_http).
+application-warning-unknown-group = Die Gruppe { $group } gibt es nicht, über sie hat also niemand Zugang.
 application-warning-previous-secret = Das bisherige Secret funktioniert noch. Entfernen Sie es, sobald die Anwendung das neue verwendet.
 application-warning-opened-path = Eine frühere Regel macht { $path } für einige Methoden öffentlich. Nennen Sie speziellere Pfade zuerst.
 admin-applications = Anwendungen
 admin-application-read-only = Diese Anwendung ist in einer Konfigurationsdatei oder durch die Demo festgelegt und lässt sich hier nicht ändern.
-admin-group-created = Die Gruppe { $name } gab es nicht, sie wurde angelegt.
+admin-group-created = Die Gruppe { $name } gab es nicht, sie wurde erstellt.
 admin-refusal-no-application = Diese Anwendung gibt es nicht.
 admin-refusal-application-name = Eine andere Anwendung hat diesen Namen.
 admin-refusal-gate-needs-https = Eine Anwendung hinter einem Proxy braucht wegen des Cookies einen public_origin mit https. Für die Entwicklung gibt es „postern dev-cert“.
@@ -2363,11 +2368,11 @@ admin-refusal-previous-secret = Die Anwendung hat zwei Secrets. Entfernen Sie zu
 admin-refusal-application-changed = Nichts wurde gespeichert, weil die Anwendung geändert wurde, seit Sie diese Seite geöffnet haben. Dies sind ihre aktuellen Einstellungen.
 admin-refusal-changed-since-preview = Nichts wurde gespeichert, weil das Ergebnis vom angezeigten abweichen würde. Prüfen Sie es noch einmal.
 admin-refusal-no-previous-secret = Die Anwendung hat kein bisheriges Secret.
-admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder legen Sie die Gruppe zuerst an.
+admin-refusal-no-group = Die Gruppe { $name } gibt es nicht. Prüfen Sie den Namen, oder erstellen Sie zuerst die Gruppe.
 admin-refusal-no-group-chosen = Wählen Sie eine Gruppe.
 admin-refusal-group-deleted = Diese Gruppe gibt es nicht mehr.
 admin-refusal-group-name = Die Gruppe { $name } gibt es bereits.
-admin-refusal-group-in-use = Anwendungen lassen diese Gruppe zu: { $applications }. Ändern Sie diese zuerst.
+admin-refusal-group-in-use = Diese Gruppe hat Zugang zu Anwendungen: { $applications }. Ändern Sie diese zuerst.
 admin-refusal-group-in-file = Eine Konfigurationsdatei nennt die Gruppe { $name }. Ändern Sie zuerst die Datei.
 admin-refusal-too-many-groups = Es kann höchstens { $count } Gruppen geben.
 admin-refusal-too-many-applications = Es können höchstens { $count } Anwendungen registriert werden.
@@ -2392,6 +2397,12 @@ console-search = Suchen
 console-remove-filter = { $name }: Filter entfernen
 console-first-page = Erste Seite
 console-next = Weiter
+console-range = { $first } bis { $last } von { $total }
+console-names-and-others =
+    { $count ->
+        [0] { $names }
+       *[other] { $names } und { $number } weitere
+    }
 console-more = Mehr
 console-actions = Aktionen
 console-name = Name
@@ -2402,13 +2413,39 @@ console-never = Nie
 console-copy = Kopieren: { $name }
 console-copied = Kopiert
 console-not-copied = Nicht kopiert. Markieren Sie den Text.
-console-level-email = E-Mail
+console-level-email = E-Mail-Code
 console-level-second-factor = Zweiter Faktor
 console-level-passkey = Passkey
+console-email = E-Mail
+console-email-address = E-Mail-Adresse
+console-person = Person
+console-group = Gruppe
+console-app = Anwendung
+console-status = Status
+console-level = Stufe
+console-required-level = Erforderliche Stufe
+console-strongest-method = Stärkste Methode
+console-who = Wer
+console-access = Zugang
+console-type = Typ
+console-description = Beschreibung
+console-details = Details
+console-activity = Aktivität
+console-all = Alle
+console-export = Exportieren
+console-delete = Löschen
+console-check = Prüfen
+console-back-to = Zurück zu { $name }
+console-search-people = Name oder E-Mail
+console-open-audit-log = Im Audit-Protokoll öffnen
+console-check-mail-server = Mailserver prüfen
+console-needs-email-code = Braucht zuerst einen E-Mail-Code
+console-needs-second-factor = Braucht einen zweiten Faktor
+console-needs-passkey = Braucht einen Passkey
+console-action-on = { $action }: { $name }
 
 ## Console: overview
 
-console-overview-add-application = Anwendung hinzufügen
 console-overview-show-people = Personen anzeigen
 console-to-overview = Zur Übersicht
 console-cannot-show = Diese Seite kann nicht angezeigt werden
@@ -2416,10 +2453,8 @@ console-finish-setting-up = Einrichtung abschließen
 console-steps-done = { $done } von { $total } erledigt
 console-step-test-email = Test-E-Mail senden
 console-step-application = Eine Anwendung hinzufügen
-console-step-invite = Personen einladen
 console-step-administrator = Zweiten Administrator ernennen
 console-step-backups = Sicherungen planen
-    .hint = Um Sicherungen zu planen, setzen Sie backup.dir in der Konfiguration und starten Sie Postern neu.
 console-hide-checklist = Checkliste ausblenden
 console-checklist-hidden = Die Checkliste ist jetzt für alle Administratoren ausgeblendet.
 console-percent = { $percent } %
@@ -2474,34 +2509,27 @@ console-enrolment = Anmeldemethoden
     .email = Kein zweiter Faktor
 console-health = Zustand
 console-health-up = In Betrieb
-console-health-down = Gestört
-console-health-on-day = am { $day }
+console-health-store-down = Antwortet nicht
+console-health-mail-down = E-Mails können nicht gesendet werden
 console-health-storage = Speicher
 console-health-email = E-Mail
-    .sent = Gesendet { $when }
-    .none = Keine seit 24 Stunden
+    .none = Keine in den letzten 24 Stunden
 console-health-audit-log = { $percent } % des Limits
 console-health-backups = Sicherung
-    .made = Erstellt { $when }
+    .made-ago = Erstellt { $ago }
+    .made-on = Erstellt am { $day }
     .none = Noch keine
     .unscheduled = Nicht geplant
 console-attention = Handlungsbedarf
     .none = Es gibt nichts zu tun
-console-some-people =
-    { $count ->
-        [0] { $names }
-        [one] { $names } und { $number } weitere Person
-       *[other] { $names } und { $number } weitere
-    }
 console-problem-store = Der Speicher ist gestört
     .text = Er ist vielleicht voll oder schreibgeschützt. Der Grund steht im Log des Servers.
 console-problem-mail = Der Mailserver ist gestört
     .text = Anmeldecodes und Einladungen werden nicht gesendet.
-    .action = Mailserver prüfen
 console-problem-rejected =
     { $count ->
-        [one] Eine Einladung wurde abgewiesen
-       *[other] { $number } Einladungen wurden abgewiesen
+        [one] Eine Einladung wurde abgelehnt
+       *[other] { $number } Einladungen wurden abgelehnt
     }
     .correct = Adresse korrigieren
     .reply = Antwort des Mailservers ansehen
@@ -2512,8 +2540,8 @@ console-problem-not-enrolled =
     }
     .action = Erinnerung senden
 console-problem-administrator = Es gibt nur einen Administrator
-    .text = Geht der Passkey verloren, hilft nur die Kommandozeile.
-    .choose = Weiteren auswählen
+    .text = Geht sein Schlüssel verloren, hilft nur die Kommandozeile.
+    .choose = Weiteren ernennen
     .unconfirmed = Die Rolle von { $name } braucht einen bestätigten Schlüssel.
     .confirm = Schlüssel bestätigen
 console-problem-backup = Es gibt noch keine Sicherung
@@ -2527,18 +2555,13 @@ console-problem-audit-log = Das Audit-Protokoll ist fast voll
 
 ## Console: people
 
-console-people-search = Name oder E-Mail suchen
-console-people-export = Exportieren
-console-people-all = Alle
-console-people-status = Status
+console-people-status =
     .active = Aktiv
     .invited = Eingeladen
     .disabled = Deaktiviert
     .not-enrolled = Kein zweiter Faktor
     .has-role = Hat eine Rolle
-    .rejected = Einladung abgewiesen
-console-people-group = Gruppe
-console-people-level = Stufe
+    .rejected = Einladung abgelehnt
 console-people-in-group = Gruppe: { $name }
 console-people-at-level = Stufe: { $name }
 console-people-sort = Nach Name
@@ -2547,16 +2570,14 @@ console-people-sort = Nach Name
     .level = Nach Stufe
     .last-sign-in = Nach letzter Anmeldung
     .newest = Neueste zuerst
-console-people-email = E-Mail
-console-people-level-or-invitation = Stufe oder Einladung
 console-people-last-sign-in = Letzte Anmeldung
 console-people-valid-until = Gültig bis { $day }
 console-people-expired-on = Abgelaufen am { $day }
 console-people-invitation-revoked = Widerrufen
 console-people-total =
     { $count ->
-        [one] { $count } Person
-       *[other] { $count } Personen
+        [one] { $number } Person
+       *[other] { $number } Personen
     }
 console-people-range = { $first } bis { $last } von { $count } Personen
 console-people-none = Noch keine Personen
@@ -2581,7 +2602,7 @@ console-bulk-add-group = Zu Gruppe hinzufügen
             [one] { $count } Person zu einer Gruppe hinzufügen?
            *[other] { $count } Personen zu einer Gruppe hinzufügen?
         }
-    .text = Mitglieder erhalten Zugang zu den Anwendungen, die diese Gruppe zulassen.
+    .text = Mitglieder erhalten Zugang zu den Anwendungen dieser Gruppe.
     .summary =
         { $count ->
             [one] { $count } Person wurde zu { $group } hinzugefügt.
@@ -2606,20 +2627,20 @@ console-bulk-remove-group = Aus Gruppe entfernen
            *[other] { $count } Personen wurden aus { $group } entfernt.
         }
     .result = Entfernt
-console-bulk-resend = Einladung erneut senden
+console-bulk-resend =
     .question =
         { $count ->
             [one] Einladung erneut an { $count } Person senden?
            *[other] Einladung erneut an { $count } Personen senden?
         }
-    .text = Der neue Link gilt 7 Tage. Frühere Links werden ungültig.
+    .text = Der neue Link gilt { $days } Tage. Frühere Links werden ungültig.
     .summary =
         { $count ->
             [one] Eine Einladung an { $count } Person ist unterwegs.
            *[other] Eine Einladung an { $count } Personen ist unterwegs.
         }
     .result = Einladung unterwegs
-console-bulk-revoke = Einladung widerrufen
+console-bulk-revoke =
     .question =
         { $count ->
             [one] Einladung von { $count } Person widerrufen?
@@ -2632,7 +2653,7 @@ console-bulk-revoke = Einladung widerrufen
            *[other] Die Einladungen von { $count } Personen wurden widerrufen.
         }
     .result = Widerrufen
-console-bulk-remind = Erinnerung senden
+console-bulk-remind =
     .question =
         { $count ->
             [one] { $count } Person an den zweiten Faktor erinnern?
@@ -2645,7 +2666,7 @@ console-bulk-remind = Erinnerung senden
            *[other] Eine Erinnerung an { $count } Personen ist unterwegs.
         }
     .result = Erinnerung unterwegs
-console-bulk-disable = Deaktivieren
+console-bulk-disable =
     .question =
         { $count ->
             [one] { $count } Person deaktivieren?
@@ -2659,12 +2680,12 @@ console-bulk-disable = Deaktivieren
         }
     .result = Deaktiviert
 console-bulk-choose-group = Gruppe wählen
-console-bulk-no-groups = Legen Sie zuerst eine Gruppe an
+console-bulk-no-groups = Erstellen Sie zuerst eine Gruppe
 console-bulk-affected = Betroffene Personen
 console-bulk-skipped =
     { $count ->
-        [one] { $count } Person übersprungen
-       *[other] { $count } Personen übersprungen
+        [one] { $number } Person übersprungen
+       *[other] { $number } Personen übersprungen
     }
     .already-member = Bereits in der Gruppe.
     .not-member = Nicht in der Gruppe.
@@ -2673,7 +2694,7 @@ console-bulk-skipped =
     .revoked = Die Einladung wurde widerrufen.
     .own-account = Das ist Ihr eigenes Konto.
     .has-role = Hat eine Rolle, daher dürfen das nur Administratoren.
-console-bulk-remaining = Es folgen noch: { $count }. Sie können nach diesem Schritt damit fortfahren.
+console-bulk-remaining = Noch ausstehend: { $count }. Damit können Sie nach diesem Schritt fortfahren.
 console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
 console-bulk-nothing-changed = Es wurde nichts geändert.
 console-bulk-nobody = Niemand ist ausgewählt
@@ -2683,16 +2704,14 @@ console-bulk-back = Zurück zu den Personen
 console-bulk-continue = Mit den übrigen fortfahren
 console-invite = Personen einladen
     .button = Einladung senden
-console-invite-again = Erneut einladen
-console-invite-address = E-Mail-Adresse
 console-invite-name = Name (optional)
 console-invite-user-name = Benutzername (optional)
     .hint = Er lässt sich nach der ersten Anmeldung nicht mehr ändern. Standardmäßig wird er aus der E-Mail-Adresse gebildet.
 console-invite-language = Sprache der E-Mail
-console-invite-many = Mehr als ein paar?
+console-invite-many = Viele Personen?
     .text = Laden Sie alle aus einer Datei auf einmal ein. Sie sehen zuerst eine Vorschau.
 console-release = Reservierte Adresse freigeben
-    .question = Gehörte die Adresse jemand anderem?
+    .question = Gehörte die Adresse früher jemand anderem?
     .text = Frühere Adressen bleiben reserviert, damit niemand ihren Zugang erbt.
     .warning = Danach kann ein neues Konto die Adresse erhalten. Anwendungen, die Personen an der Adresse erkennen, geben ihm womöglich die Daten des früheren Kontos.
     .done = { $address } wurde freigegeben.
@@ -2700,17 +2719,17 @@ console-import = CSV importieren
     .preview = Vorschau
     .question =
         { $count ->
-            [one] { $count } Person einladen?
-           *[other] { $count } Personen einladen?
+            [one] { $number } Person einladen?
+           *[other] { $number } Personen einladen?
         }
     .lede = Noch wurde nichts gespeichert oder gesendet.
     .send =
         { $count ->
-            [one] { $count } Einladung senden
-           *[other] { $count } Einladungen senden
+            [one] { $number } Einladung senden
+           *[other] { $number } Einladungen senden
         }
 console-import-file = CSV-Datei
-    .hint = Bis zu 10.000 Personen, als UTF-8 gespeichert.
+    .hint = Bis zu { $count } Personen, als UTF-8 gespeichert.
 console-import-groups = Gruppen für alle in der Datei
 console-import-format = Aufbau der Datei
     .columns = Die erste Zeile nennt die Spalten: „email“ und optional „name“ und „language“.
@@ -2721,25 +2740,25 @@ console-import-nobody = Niemand einzuladen
 console-import-counts = Neu: { $new }. Früher eingeladen: { $again }.
 console-import-new = Neu
 console-import-again = Früher eingeladen
-console-import-new-groups = Gruppen, die angelegt werden
+console-import-external = Nicht in den Domains Ihrer Organisation. Prüfen Sie die Schreibweise: { $addresses }
+console-import-new-groups = Gruppen, die erstellt werden
 console-import-removed-groups = Gruppen, die Eingeladene verlieren
 console-import-ignored-columns = Ignorierte Spalten
 console-import-already-invited =
     { $count ->
-        [one] { $count } Person hat diese Einladung bereits.
-       *[other] { $count } Personen haben diese Einladung bereits.
+        [one] { $number } Person hat diese Einladung bereits.
+       *[other] { $number } Personen haben diese Einladung bereits.
     }
+console-people-level-or-invitation = Stufe oder Einladung
+console-people-add-administrator = Um einen Administrator zu ernennen, öffnen Sie eine Person und wählen Sie „Mehr“, dann „Rolle vergeben“. Fehlt die Person in der Liste, laden Sie sie zuerst ein.
+console-invite-person = Person einladen
 
 ## Console: a person
 
-console-person = Person
-console-person-state = Aktiv
-    .invited = Eingeladen
-    .disabled = Deaktiviert
 console-person-never-signed-in = Noch nie angemeldet
 console-person-last-active = Zuletzt aktiv: { $time }
-console-person-details = Details
-    .created = Angelegt
+console-person-details =
+    .created = Erstellt
     .inviter = Eingeladen von
     .former-addresses = Frühere Adressen
     .id = ID
@@ -2750,7 +2769,7 @@ console-person-can-sign-in = { $name } kann sich anmelden.
     .second-factor = Es gibt einen zweiten Faktor, aber keinen Passkey.
     .email = Es gibt keinen zweiten Faktor.
     .recovery-code = Es sind nur noch Wiederherstellungscodes übrig.
-    .trusted-browser = Das geht nur in einem vertrauenswürdigen Browser.
+    .trusted-browser = Das geht nur in einem vertrauten Browser.
     .recovery-link = Das geht nur mit dem Link zur Wiederherstellung.
 console-person-may-have-trouble = { $name } kann Probleme bei der Anmeldung haben.
     .works = Weiterhin möglich: { $methods }.
@@ -2758,40 +2777,39 @@ console-person-cannot-sign-in = { $name } kann sich nicht anmelden.
 console-person-method = Passkey
     .second-factor = E-Mail-Code mit zweitem Faktor
     .recovery-code = Wiederherstellungscode
-    .trusted-browser = vertrauenswürdiger Browser
+    .trusted-browser = vertrauter Browser
     .email = E-Mail-Code
     .recovery-link = Link zur Wiederherstellung
     .invitation = Einladung
-console-person-check-mail = Mailserver prüfen
 console-reason-disabled = Das Konto ist deaktiviert.
 console-reason-invited = Die Einladung gilt bis { $time }.
 console-reason-invitation-expired = Die Einladung ist abgelaufen.
 console-reason-invitation-revoked = Die Einladung wurde widerrufen.
 console-reason-waits = Nach Fehlversuchen ist „{ $method }“ bis { $time } gesperrt.
-console-reason-locked = Nach 50 Fehlversuchen ist „{ $method }“ gesperrt.
+console-reason-locked = Nach { $count } Fehlversuchen ist „{ $method }“ gesperrt.
 console-reason-recovery-link-needed = Kein zweiter Faktor funktioniert mehr. Die Person braucht einen Link zur Wiederherstellung.
 console-reason-recovery-link-issued = Ein Link zur Wiederherstellung gilt bis { $time }.
-console-reason-suspended = Nach einer Meldung sind Methoden ausgesetzt. Die Person prüft sie auf ihrer Seite „Sicherheit“.
+console-reason-suspended = Nach der Meldung „Das war ich nicht“ sind Methoden ausgesetzt. Die Person prüft sie auf ihrer Seite „Sicherheit“.
 console-reason-unsupported = Diese Installation unterstützt „{ $method }“ nicht mehr.
 console-reason-damaged = Die gespeicherten Daten von „{ $method }“ sind beschädigt. Entfernen Sie diese Methode.
 console-reason-other-host = „{ $method }“ funktioniert nur unter dem früheren Host des Portals, { $host }.
-console-reason-cloned = Ein Sicherheitsschlüssel wurde abgelehnt, weil es eine Kopie geben könnte. Ersetzen Sie ihn.
+console-reason-cloned = Ein Schlüssel wurde abgelehnt, weil es eine Kopie geben könnte. Ersetzen Sie ihn.
 console-reason-approved-key = Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer Schlüssel hinzugefügt und freigegeben ist.
 console-reason-role-key = Die Rolle gilt erst, wenn ein Schlüssel für sie bestätigt ist.
 console-reason-address-not-verified = Ein Betreiber hat diese Adresse eingetragen. Anwendungen öffnen sich erst, wenn die Person einen dorthin gesendeten Code eingibt.
 console-reason-second-factor = Das Portal verlangt einen zweiten Faktor, den die Person zuerst hinzufügen muss.
 console-reason-no-recovery-codes = Alle Wiederherstellungscodes sind verbraucht.
-console-reason-longer-codes = Nach vielen falschen Versuchen haben E-Mail-Codes 8 Ziffern.
+console-reason-longer-codes = Nach vielen Fehlversuchen haben E-Mail-Codes 8 Ziffern.
 console-reason-limit = Für diese Adresse wurden zu viele Codes angefordert. Ein neuer Browser bekommt bis { $time } keinen.
     .portal = Das Portal hat sein stündliches E-Mail-Limit erreicht. Ein neuer Browser bekommt bis { $time } keinen Code.
     .browser = Ein Browser der Person hat zu viele Codes angefordert und bekommt bis { $time } keinen.
-    .network = Aus dem Netz der letzten Anmeldung wurden zu viele Codes angefordert. Ein neuer Browser bekommt dort bis { $time } keinen.
-console-reason-sessions = Das Netz der letzten Anmeldung hat zu viele Sitzungen begonnen und muss bis { $time } warten.
+    .network = Aus dem Netzwerk der letzten Anmeldung wurden zu viele Codes angefordert. Ein neuer Browser bekommt dort bis { $time } keinen.
+console-reason-sessions = Das Netzwerk der letzten Anmeldung hat zu viele Sitzungen begonnen und muss bis { $time } warten.
 console-reason-mail-down = Es können keine E-Mails gesendet werden, weil der Mailserver nicht funktioniert: { $reply }
 console-reason-email-rejected = Der Mailserver hat die letzte E-Mail an diese Adresse abgelehnt: { $reply }
 console-reason-email-delayed = Die letzte E-Mail an diese Adresse konnte noch nicht gesendet werden: { $reply }
 console-reason-email-expired = Die letzte E-Mail an diese Adresse konnte nicht rechtzeitig gesendet werden.
-console-reason-store = Anmeldungen können für alle fehlschlagen, weil der Datenspeicher ein Problem hat: { $problem }
+console-reason-store = Anmeldungen können für alle fehlschlagen, weil der Speicher ein Problem hat: { $problem }
 console-person-methods = Anmeldemethoden
     .none = Kein zweiter Faktor
 console-person-assign-token = Hardware-Token zuweisen
@@ -2807,37 +2825,30 @@ console-person-factor = Hinzugefügt am { $time }
     .not-confirmed = Nicht für die Rolle bestätigt
 console-person-applications = Kann { $allowed } von { $total } öffnen
     .none = Noch keine Anwendungen
-    .name = Anwendung
-    .level = Verlangte Stufe
-    .access = Zugang
 console-person-allowed = Erlaubt
     .public = Öffentlich
-    .everyone = Für jedes Konto erlaubt
+    .everyone = Für alle mit Konto erlaubt
     .through = Erlaubt über { $group }
     .address = Über die E-Mail-Adresse erlaubt
     .domain = Erlaubt über die Domain { $domain }
-console-person-refused = Gehört nicht zu den Zugelassenen
+console-person-refused = Nicht erlaubt
     .group = Nicht in { $group }
     .groups = Nicht in { $groups } oder { $last }
     .no-rule = Keine Regel gilt für die URL
     .disabled = Konto deaktiviert
-console-person-needs = Braucht einen zweiten Faktor
-    .passkey = Braucht einen Passkey
-    .email = Braucht zuerst einen E-Mail-Code
+console-person-needs =
     .factor-from = Braucht ab { $day } einen zweiten Faktor
     .passkey-from = Braucht ab { $day } einen Passkey
 console-person-check-url = URL prüfen
-    .hint = Hinter einem Reverse Proxy kann ein Pfad eine eigene Regel haben.
-    .button = Prüfen
+    .hint = Hinter einem Reverse-Proxy kann ein Pfad eine eigene Regel haben.
 console-person-devices = Geräte
     .none = Nirgends angemeldet
 console-person-programs = Zugang für Programme
     .api-token = API-Token „{ $name }“
     .app-passwords = App-Passwörter: { $count }
-console-person-activity = Aktivität
-    .recent = Letzte Aktivität
+console-person-activity =
+    .recent = Letzte Aktivitäten
     .none = Noch keine Aktivität
-    .audit-log = Im Audit-Protokoll öffnen
     .hint = Dies ist das eigene Aktivitätsprotokoll der Person. Geöffnete Anwendungen und Änderungen an Gruppen stehen im Audit-Protokoll.
 console-person-unlock = Entsperren
     .done = Die Fehlversuche von { $name } wurden zurückgesetzt.
@@ -2848,14 +2859,14 @@ console-person-resend = Einladung erneut senden
 console-person-invite-again = Erneut einladen
 console-person-revoke-invitation = Einladung widerrufen
     .question = Einladung von { $name } widerrufen?
-    .text = Ihr Link funktioniert nicht mehr. Die Person kann sich erst nach einer neuen Einladung anmelden.
+    .text = Der Link funktioniert dann nicht mehr. Die Person kann sich erst nach einer neuen Einladung anmelden.
     .done = Die Einladung von { $name } wurde widerrufen.
 console-person-remove-factor = Entfernen
     .question = „{ $method }“ von { $name } entfernen?
     .kept = Es bleiben: { $methods }.
     .last-key = Dies ist der letzte freigegebene Schlüssel. Anwendungen, die einen Passkey verlangen, bleiben geschlossen, bis ein neuer freigegeben ist.
     .role = Die Rolle gilt erst wieder, wenn ein anderer Schlüssel für sie bestätigt ist.
-    .text = Sitzungen, die diese Methode genutzt haben, enden, und kein Browser bleibt vertrauenswürdig. Die Person wird per E-Mail informiert.
+    .text = Sitzungen, die diese Methode verwendet haben, enden, und keinem Browser wird mehr vertraut. Die Person wird per E-Mail informiert.
     .done = „{ $method }“ von { $name } wurde entfernt.
 console-person-only-factor = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn ist keine Anmeldung möglich, bis Sie einen Link zur Wiederherstellung erstellen.
     .with-codes = Dies ist der einzige zweite Faktor von { $name }. Ohne ihn braucht die Anmeldung einen Wiederherstellungscode oder einen Link zur Wiederherstellung.
@@ -2867,19 +2878,19 @@ console-person-reset-factors = Alle Methoden entfernen
 console-person-access-ends = Alle Sitzungen enden, und alle App-Passwörter werden ungültig.
 console-person-sign-out = Abmelden
     .question = { $name } von { $device } abmelden?
-    .text = Das Gerät wurde zuletzt von { $network } aus genutzt. Seine Sitzung endet, und es gilt nicht mehr als vertrauenswürdig.
+    .text = Das Gerät wurde zuletzt von { $network } aus verwendet. Seine Sitzung endet, und ihm wird nicht mehr vertraut.
     .applications = Es verliert den Zugang zu { $names }.
     .done = Das Gerät von { $name } wurde abgemeldet.
 console-person-end-sessions = Überall abmelden
     .question = { $name } überall abmelden?
-    .text = Alle Sitzungen enden, und kein Browser bleibt vertrauenswürdig. Anmeldemethoden und App-Passwörter funktionieren weiter.
+    .text = Alle Sitzungen enden, und keinem Browser wird mehr vertraut. Anmeldemethoden und App-Passwörter funktionieren weiter.
     .tokens = API-Tokens, die widerrufen werden
     .done = { $name } wurde überall abgemeldet.
 console-person-disable = Deaktivieren
     .question = { $name } deaktivieren?
-    .text = Die Person kann sich nicht mehr anmelden. Ihre Sitzungen, App-Passwörter und API-Schlüssel funktionieren sofort nicht mehr.
+    .text = Die Person kann sich nicht mehr anmelden. Sitzungen, App-Passwörter und API-Schlüssel funktionieren sofort nicht mehr.
     .invited = Die Einladung wird widerrufen.
-    .kept = Das Konto behält Methoden, Gruppen und Verlauf, und Sie können es wieder aktivieren. Mit seiner Adresse kann kein neues Konto angelegt werden.
+    .kept = Das Konto behält Methoden, Gruppen und Verlauf, und Sie können es wieder aktivieren. Mit seiner Adresse kann kein neues Konto erstellt werden.
     .done = { $name } wurde deaktiviert.
 console-person-enable = Aktivieren
     .question = { $name } aktivieren?
@@ -2899,18 +2910,17 @@ console-person-loses-api-tokens = { $count ->
            *[other] Die { $count } API-Tokens der Person werden widerrufen.
         }
 console-person-loses-issued = Offene Einladungen und Links zur Wiederherstellung, die von der Person stammen, werden ungültig.
-console-person-and-more = { $names } und { $count } weitere
 console-person-recovery = Link zur Wiederherstellung erstellen
     .question = Link zur Wiederherstellung für { $name } erstellen?
     .warning = Prüfen Sie zuerst, wer darum bittet, zum Beispiel in einem Videoanruf.
     .text = Mit dem Link und einem E-Mail-Code kann sich { $name } einmal anmelden und eine neue Methode hinzufügen. Andere Sitzungen und App-Passwörter werden dann ungültig.
     .lost = Verlorene Methoden, die entfernt werden
-    .lost-hint = Sie funktionieren sofort nicht mehr, ebenso die Sitzungen, die sie genutzt haben.
+    .lost-hint = Diese Methoden werden sofort ungültig, ebenso die Sitzungen, die sie verwendet haben.
 console-person-recovery-link = Link zur Wiederherstellung
     .title = Geben Sie diesen Link an { $name } weiter
-    .text = Er funktioniert einmal, 24 Stunden lang, und wird nicht noch einmal angezeigt. Senden Sie ihn nicht an das Postfach des Kontos.
+    .text = Er funktioniert einmal, { $hours } Stunden lang, und wird nicht noch einmal angezeigt. Senden Sie ihn nicht an das Postfach des Kontos.
     .removed = Entfernt: { $methods }.
-    .back = Zurück zu { $name }
+    .kept = Es wurde keine Methode entfernt. Das Konto hat weiterhin: { $methods }. Ging eine verloren, entfernen Sie sie auf der Seite der Person, damit niemand sonst sie verwenden kann.
 console-person-edit = Details bearbeiten
 console-person-set-name = Namen ändern
     .hint = Ohne Namen wird der Benutzername angezeigt.
@@ -2922,6 +2932,8 @@ console-person-set-address = E-Mail-Adresse ändern
     .invited = Eine noch gültige Einladung wird an die neue Adresse gesendet, und ihr bisheriger Link funktioniert nicht mehr.
     .done = Die Adresse von { $name } lautet jetzt { $address }.
 console-person-set-groups = Gruppen ändern
+    .join = Hinzufügen zu
+    .leave = Entfernen aus
     .link = Ändern
     .hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann.
     .unchanged = Die Gruppen von { $name } sind unverändert.
@@ -2969,23 +2981,18 @@ console-email-kind = Benachrichtigung
     .api-key = API-Schlüssel
     .test = Test-E-Mail
 console-test-email-send = Test-E-Mail senden
-console-test-email-to = Empfänger
-console-test-email-sent = Der Mailserver hat eine Test-E-Mail an { $address } angenommen. Falls sie nicht ankommt, prüfen Sie den Spam-Ordner und das Protokoll des Mailservers.
+console-test-email-sent = Der Mailserver hat eine Test-E-Mail an { $address } angenommen. Falls sie nicht ankommt, prüfen Sie den Spam-Ordner und das Log des Mailservers.
 console-test-email-in-outbox = Die Test-E-Mail liegt im Postausgang der Demo.
 console-settings-intro = Um eine Einstellung zu ändern, bearbeiten Sie die Konfigurationsdatei oder ihre Umgebungsvariable und starten Sie Postern neu.
 console-settings-not-set = Nicht festgelegt
 console-settings-yes = Ja
 console-settings-no = Nein
-console-settings-working = Funktioniert
 console-settings-mail-server = Mailserver
-console-settings-mail-state = In den letzten 24 Stunden nichts gesendet
-    .failing = E-Mails können nicht gesendet werden
-    .demo = Keiner: Die Demo zeigt E-Mails im Postausgang
+console-settings-demo-mail = Keiner: Die Demo zeigt E-Mails im Postausgang
 console-settings-last-sent = Letzter Versand
-console-settings-last-test = Test bestanden
-console-settings-store = Speicher
-    .down = Antwortet nicht
-    .embedded = Eingebetteter Speicher
+console-settings-last-test = Test erfolgreich
+console-settings-no-backups = Es sind keine Sicherungen geplant. Setzen Sie dazu backup.dir in der Konfiguration auf ein Verzeichnis, in das Postern schreiben darf, und starten Sie Postern neu.
+console-settings-embedded-store = Eingebetteter Speicher
 console-settings-portal = Portal
     .name = Name
     .origin = Adresse
@@ -3008,8 +3015,8 @@ console-settings-accounts = Konten
 console-settings-sign-in = Anmeldung
     .second-factor = Zweiter Faktor erforderlich
     .idle = Abmeldung bei Inaktivität
-    .lifetime = Längste Sitzung
-    .trust = Vertrauenswürdige Browser
+    .lifetime = Maximale Sitzungsdauer
+    .trust = Vertraute Browser
 console-settings-history = Aufbewahrung
     .activity = Kontoaktivität
     .audit-size = Größenlimit des Audit-Protokolls
@@ -3030,31 +3037,19 @@ console-no-groups = Noch keine Gruppen
 console-search-groups = Gruppen suchen
 console-choose-from-groups = { $count ->
     [one] 1 weitere Gruppe anzeigen
-   *[other] Aus { $count } Gruppen wählen
+   *[other] Aus { $number } Gruppen wählen
     }
-console-picker-search = Nach Name oder E-Mail suchen
 console-picker-nobody = Niemand passt zu dieser Suche.
 console-picker-first = { $shown } von { $total } werden angezeigt. Die übrigen finden Sie über die Suche.
-console-picker-invited = Eingeladen
-console-picker-disabled = Deaktiviert
-console-picker-has-role = Hat eine Rolle
-console-group = Gruppe
 console-groups-intro = Fassen Sie Personen in einer Gruppe zusammen und geben Sie der Gruppe Zugang zu Anwendungen.
 console-no-matching-groups = Keine Gruppe passt zu dieser Suche.
-console-group-count = { $count ->
-        [one] { $count } Gruppe
-       *[other] { $count } Gruppen
-    }
-console-group-description = Beschreibung
+console-group-description =
     .optional = Beschreibung (optional)
 console-group-members = Mitglieder
 console-group-member-count = { $count ->
-        [one] { $count } Mitglied
-       *[other] { $count } Mitglieder
+        [one] { $number } Mitglied
+       *[other] { $number } Mitglieder
     }
-console-group-member-email = E-Mail
-console-group-member-status = Status
-console-group-member-active = Aktiv
 console-group-no-members = Diese Gruppe hat keine Mitglieder.
 console-group-in-people = Unter „Personen“ anzeigen
 console-group-no-applications = Keine Anwendungen
@@ -3066,7 +3061,6 @@ console-group-already-member = Mitglied
 console-group-continue = Weiter
 console-group-remove = Entfernen
     .described = Entfernen: { $name }
-console-new-group = Neue Gruppe
 console-create-group = Gruppe erstellen
 console-group-created = Die Gruppe { $name } wurde erstellt.
 console-group-name-hint = Bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Binde- und Unterstriche. Keine Leerzeichen.
@@ -3075,27 +3069,25 @@ console-group-rename-warning = Anwendungen sehen diesen Namen. Wenn Sie ihn änd
 console-group-in-file = Eine Konfigurationsdatei nennt diese Gruppe. Ändern Sie zuerst die Datei, um sie umzubenennen oder zu löschen.
 console-group-saved = Die Gruppe { $name } wurde gespeichert.
 console-group-renamed = Die Gruppe { $old } wurde in { $name } umbenannt.
-console-group-delete = Löschen
 console-delete-group = Gruppe löschen
     .question = Gruppe { $name } löschen?
     .impossible = Die Gruppe { $name } kann noch nicht gelöscht werden
     .unused = Sie hat keine Mitglieder, und keine Anwendung nennt sie.
     .members = { $count ->
-        [one] { $count } Person verliert diese Gruppe:
-       *[other] { $count } Personen verlieren diese Gruppe:
+        [one] { $number } Person verliert diese Gruppe:
+       *[other] { $number } Personen verlieren diese Gruppe:
     }
     .effect = Die Mitglieder können weiter dieselben Anwendungen öffnen, verlieren aber die Rechte, die eine Anwendung nach dem Namen der Gruppe vergibt. Das lässt sich nicht rückgängig machen.
 console-group-more-members = { $count ->
-        [one] und { $count } weitere Person
-       *[other] und { $count } weitere
+        [one] und { $number } weitere Person
+       *[other] und { $number } weitere
     }
-console-group-in-use = Diese Anwendungen lassen die Gruppe zu. Entfernen Sie sie zuerst aus deren Regeln.
+console-group-in-use = Die Gruppe hat Zugang zu diesen Anwendungen. Entfernen Sie die Gruppe zuerst aus deren Regeln.
 console-group-back = Zurück zur Gruppe
 console-group-deleted = Die Gruppe { $name } wurde gelöscht.
 
 ## Console: applications
 
-console-app = Anwendung
 console-app-openid = OpenID Connect
     .hint = Die Anwendung hat eine Einstellung für Single Sign-on, OIDC oder OAuth.
 console-app-proxy = Reverse-Proxy
@@ -3108,11 +3100,8 @@ console-app-source =
 console-app-none = Noch keine Anwendungen
     .text = Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse-Proxy.
 console-app-search = Name oder Adresse suchen
-console-app-search-people = Personen suchen
 console-app-no-match = Keine Treffer
-console-app-range = { $first } bis { $last } von { $total }
 console-app-filter =
-    .all = Alle
     .warnings = Mit Warnungen
 console-app-warnings =
     { $count ->
@@ -3121,18 +3110,12 @@ console-app-warnings =
     }
 console-app-column =
     .address = Adresse
-    .who = Wer
-    .level = Stufe
-    .email = E-Mail
-    .reaches = Beste Methode
-    .access = Zugriff
 console-app-last-request = Letzte Anfrage
-    .label = Letzte Anfrage:
+    .at = Letzte Anfrage: { $time }
 console-app-no-request = Noch keine Anfrage
-console-app-no-recent-request = Lange keine Anfrage
+console-app-no-recent-request = Zuletzt keine Anfragen
 console-app-connected = Verbunden
-console-app-connection = Verbindung
-console-app-activity = Aktivität
+console-app-connection = Anbindung
 console-app-open = Öffnen
 console-app-edit = Einstellungen bearbeiten
 console-app-add = Anwendung hinzufügen
@@ -3140,30 +3123,30 @@ console-app-add = Anwendung hinzufügen
 console-app-added-proxy = { $name } wurde hinzugefügt. Die Anwendung ist geschützt, sobald Ihr Proxy die folgende Konfiguration hat.
 console-app-added-openid = { $name } wurde hinzugefügt. Tragen Sie diese Werte in der Anwendung ein.
 console-app-optional = { $label } (optional)
-console-app-name-hint = Personen sehen ihn bei der Anmeldung.
-console-app-description = Beschreibung
+console-app-name-hint = Wird bei der Anmeldung angezeigt.
+console-app-description =
     .hint = Steht auf der Kachel der Anwendung.
 console-app-start-page = Startseite
     .hint = Wohin die Kachel führt. Standard ist der erste Host der Anwendung.
 console-app-hosts = Hosts
-    .hint = Einer pro Zeile. Ein Host, den Sie entfernen, lässt niemanden mehr zu.
-console-app-hosts-within = Einer pro Zeile, ohne https:// und innerhalb von { $domains }.
-console-app-host-removed = { $host } lässt jetzt niemanden mehr zu.
-console-app-redirect-uris = Redirect-URIs
+    .hint = Einer pro Zeile. Über einen Host, den Sie entfernen, hat niemand mehr Zugang.
+console-app-hosts-within = Einer pro Zeile, innerhalb von { $domains }.
+console-app-host-removed = Über { $host } hat jetzt niemand mehr Zugang.
+console-app-redirect-uris = Weiterleitungs-URIs
     .hint = Eine pro Zeile, genau wie die Anwendung sie sendet. Dort heißt sie vielleicht Callback-URL.
-console-app-allow-http = http im privaten Netz erlauben
+console-app-allow-http = http im privaten Netzwerk erlauben
     .hint = Autorisierungscodes werden dann unverschlüsselt übertragen.
-console-app-client-type = Typ
+console-app-client-type =
     .confidential = Server
     .confidential-hint = Verwahrt ein Client-Secret. Passt für die meisten Anwendungen.
     .public = Browser- oder native App
-    .public-hint = Hat kein Secret und nutzt PKCE.
-console-app-post-logout-uris = Redirect-URIs nach der Abmeldung
+    .public-hint = Hat kein Secret und verwendet PKCE.
+console-app-post-logout-uris = Weiterleitungs-URIs nach der Abmeldung
     .hint = Wohin die Anwendung Personen nach der Abmeldung schicken darf, eine pro Zeile.
 console-app-backchannel-uri = Back-Channel-Logout-URI
-    .hint = Hier erfährt die Anwendung, dass eine Sitzung endet oder ihren Zugriff verliert.
+    .hint = Hier erfährt die Anwendung, dass eine Sitzung endet oder ihren Zugang verliert.
 console-app-algorithm = Signatur der ID-Tokens
-console-app-refresh-lifetime = Lebensdauer der Refresh-Tokens
+console-app-refresh-lifetime = Gültigkeitsdauer der Refresh-Tokens
 console-app-save = Einstellungen speichern
 console-app-saved = Die Einstellungen wurden gespeichert.
 console-app-values = Werte für die Anwendung
@@ -3176,7 +3159,7 @@ console-app-endpoints = Endpunkte
     .hint = Für Anwendungen ohne Discovery.
 console-app-secret = Client-Secret
     .hidden = Nur einmal sichtbar.
-    .none = Keines. Die Anwendung muss PKCE nutzen.
+    .none = Keines. Die Anwendung muss PKCE verwenden.
     .once = Kopieren Sie das Secret jetzt. Es wird nicht noch einmal angezeigt.
 console-app-done = Fertig
 console-app-replace-secret = Secret ersetzen
@@ -3187,59 +3170,55 @@ console-app-secret-replaced = { $name } hat ein neues Secret. Das bisherige gilt
 console-app-remove-secret = Bisheriges Secret entfernen
     .done = Das bisherige Secret wurde entfernt.
 console-app-remove-secret-question = Bisheriges Secret von { $name } entfernen?
-console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch nutzt, kann sich dort niemand anmelden, bis das neue eingetragen ist.
+console-app-remove-secret-text = Es wird sofort ungültig. Falls { $name } es noch verwendet, kann sich dort niemand anmelden, bis das neue eingetragen ist.
 console-app-portal-address = Adresse von Postern
 console-app-header =
     .id = Header mit der ID der Person
     .email = Header mit der E-Mail-Adresse der Person
 console-app-configuration = Konfiguration zum Einfügen
     .hint = Die ersten Zeilen jeder Datei sagen, wohin sie gehört und was pro Anwendung zu ergänzen ist.
+console-app-omitted-hosts = Diese Konfiguration gilt nicht für { $hosts }. Passen Sie vor dem Einsatz die Hosts in der Zeile use_backend an.
 console-app-proxy-checks = Vor dem Einsatz
     .trusted = Tragen Sie die IP-Adresse des Proxys in trusted_proxies ein.
-    .address = Die Dateien erreichen Postern über einfaches HTTP. Ändern Sie die Adresse, wenn der Proxy auf einem anderen Rechner oder in einem Container läuft.
-    .direct = Machen Sie die Anwendung nur über den Proxy erreichbar. Mit direktem Zugriff kann sich jeder als beliebige Person ausgeben.
-    .hosts = Liefern Sie sie nur unter ihren eigenen Hosts aus, sonst können die Regeln eines anderen Hosts sie öffnen.
+    .address = Die Dateien erreichen Postern über unverschlüsseltes HTTP. Ändern Sie die Adresse, wenn der Proxy auf einem anderen Rechner oder in einem Container läuft.
+    .direct = Machen Sie die Anwendung nur über den Proxy erreichbar. Bei direktem Zugriff kann sich jeder als beliebige Person ausgeben.
+    .hosts = Stellen Sie die Anwendung nur unter ihren eigenen Hosts bereit, sonst können die Regeln eines anderen Hosts sie öffnen.
 console-app-refusals = Letzte Ablehnungen
     .none = In den letzten 30 Tagen wurde keine Anfrage abgelehnt.
 console-app-reason =
-    .passkey = Braucht einen Passkey
-    .second-factor = Braucht einen zweiten Faktor
-    .not-admitted = Nicht zugelassen
-    .email-code = Braucht zuerst einen E-Mail-Code
-    .fresh = Braucht eine aktuelle Bestätigung
-    .no-rule = Keine Regel erfasst die Anfrage
+    .not-admitted = Nicht erlaubt
+    .fresh = Braucht eine erneute Bestätigung
+    .no-rule = Keine Regel gilt für die Anfrage
     .ambiguous-path = Der Pfad ist mehrdeutig
 console-app-events = Letzte Ereignisse
-console-app-open-audit-log = Im Audit-Protokoll öffnen
-console-app-nobody = Niemand ist zugelassen
-console-app-path-rules-differ = Pfadregeln können andere Personen zulassen.
-console-app-check = Zugriff prüfen
+console-app-nobody = Niemand hat Zugang
+console-app-path-rules-differ = Pfadregeln können anderen Personen Zugang geben.
+console-app-check = Zugang prüfen
     .lede = Was geschieht, wenn sich eine Person mit ihrer stärksten Methode anmeldet.
-    .person = Person
     .url = URL
-    .button = Prüfen
     .profile = Person anzeigen
     .invited = Die Einladung wurde noch nicht angenommen.
-console-app-check-person = Zugriff prüfen: { $name }
-console-app-can-open = { $name } hat Zugriff.
-console-app-cannot-open-yet = { $name } hat noch keinen Zugriff.
-console-app-cannot-open = { $name } hat keinen Zugriff.
+console-app-check-person = Zugang prüfen: { $name }
+console-app-can-open = { $name } hat Zugang.
+console-app-cannot-open-yet = { $name } hat noch keinen Zugang.
+console-app-cannot-open = { $name } hat keinen Zugang.
 console-app-claims = Claims
     .hint = Was die Anwendung erfährt, wenn sie alle Scopes anfordert.
 console-app-delete = Anwendung löschen
-    .tokens = Niemand kann sich mehr dort anmelden, und ihre Tokens werden ungültig. Ihre eigenen Sitzungen laufen weiter, bis sie sie beendet.
-    .final = Ihre Regeln und Einstellungen lassen sich nicht zurückholen. Ihre Ereignisse bleiben im Audit-Protokoll.
+    .tokens = Niemand kann sich mehr dort anmelden, und ihre Tokens werden ungültig. Sitzungen in der Anwendung laufen weiter, bis diese sie beendet.
+    .final = Regeln und Einstellungen lassen sich nicht wiederherstellen. Die Ereignisse bleiben im Audit-Protokoll.
 console-app-delete-question = { $name } löschen?
 console-app-delete-hosts = Ihr Proxy lehnt dann jede Anfrage an { $hosts } ab.
 console-app-delete-people =
     { $count ->
-        [one] { $count } Person verliert den Zugriff
-       *[other] { $count } Personen verlieren den Zugriff
+        [one] { $number } Person verliert den Zugang
+       *[other] { $number } Personen verlieren den Zugang
     }
 console-app-deleted = { $name } wurde gelöscht.
-console-app-invited = Eingeladen
 console-app-request-refused = Anfrage abgelehnt
 console-app-invalid = Prüfen Sie „{ $label }“. { $expectation }
+console-app-expects-uris = Beginnen Sie jede mit https:// und geben Sie bis zu 10 ein, ohne Platzhalter oder Fragment. http geht auf localhost oder mit „{ $checkbox }“. Eine native App kann ihr eigenes Schema verwenden.
+console-app-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org oder https://wiki.example.org, ohne Pfad, Port oder Platzhalter.
 
 ## Console: who may open an application
 
@@ -3247,11 +3226,15 @@ console-access-who-can-open = Wer Zugang hat
 console-access-title = Wer Zugang zu { $name } hat
 console-access-initial-hint = Einzelne Personen können Sie später hinzufügen.
 console-access-admitted = { $count ->
-    [0] Keine aktive Person ist zugelassen.
-    [one] { $count } aktive Person ist zugelassen.
-   *[other] { $count } aktive Personen sind zugelassen.
+    [0] Keine aktive Person hat Zugang.
+    [one] { $number } aktive Person hat Zugang.
+   *[other] { $number } aktive Personen haben Zugang.
     }
-console-access-everyone = Jedes Konto
+console-access-invited = { $count ->
+    [one] { $number } eingeladene Person zählt erst nach ihrer ersten Anmeldung mit.
+   *[other] { $number } eingeladene Personen zählen erst nach ihrer ersten Anmeldung mit.
+    }
+console-access-everyone = Alle mit Konto
 console-access-domain = Alle bei { $domain }
 console-access-nobody = Niemand
 console-access-anyone = Alle
@@ -3261,24 +3244,24 @@ console-access-search = Name, E-Mail-Adresse oder Domain
 console-access-found = Personen, die zu „{ $search }“ passen
 console-access-whole-domain = Ganze Domain
 console-access-chosen = Bereits ausgewählt
-console-access-required-level = Erforderliche Stufe
-console-access-level = Stufe
-    .email = Ein Code per E-Mail.
+console-access-level =
+    .email = Kein zweiter Faktor.
     .second-factor = Zusätzlich App oder Token.
     .passkey = Schützt vor Phishing.
-console-access-can-meet = { $count ->
-    [one] { $count } von { $total } erfüllt das.
-   *[other] { $count } von { $total } erfüllen das.
+console-access-can-meet =
+    { $count ->
+        [one] { $number } von { $total } erfüllt das.
+       *[other] { $number } von { $total } erfüllen das.
     }
+console-access-portal-minimum = Das Portal selbst verlangt einen zweiten Faktor.
 console-access-fresh = Erneut bestätigen lassen
     .never = Nicht während einer Sitzung
-console-access-after = Alle { $age }
-console-access-within = Bestätigung höchstens { $age } alt
+console-access-after = Nach { $age }
+console-access-within = vor höchstens { $age } bestätigt
 console-access-rules = Pfadregeln
     .hint = Es gilt die erste passende Regel.
 console-access-path = Pfad
     .hint = Zum Beispiel /admin. Die Regel gilt auch für alles darunter.
-console-access-who = Wer
 console-access-all-paths = Alle Pfade
 console-access-other-paths = Alle anderen Pfade
 console-access-no-sign-in = Keine Anmeldung
@@ -3296,7 +3279,7 @@ console-access-methods = HTTP-Methoden
     .hint = Ohne Auswahl gilt die Regel für alle.
 console-access-position = Position
 console-access-position-before = Vor { $path }
-console-access-position-last = Zuletzt
+console-access-position-last = Am Ende
 console-access-invalid-path = Geben Sie einen Pfad ein, der mit einem Schrägstrich beginnt, zum Beispiel /admin. Platzhalter und Escape-Sequenzen werden nicht unterstützt.
 console-access-contradiction = Die Angaben widersprechen sich. Wählen Sie Gruppen und Personen nur mit „Ausgewählte Personen“. Ein Pfad für alle hat keine eigene Stufe oder Bestätigung.
 console-access-too-many = Wählen Sie bis zu { $count } Gruppen, Personen und gültige Domains aus.
@@ -3305,7 +3288,6 @@ console-access-review = Änderungen prüfen
     .hint = Vor dem Speichern sehen Sie, wer betroffen ist.
 console-access-not-saved = Es wurde noch nichts gespeichert.
 console-access-unchanged = Diese Einstellungen sind bereits gespeichert
-console-access-back = Zurück zu { $name }
 console-access-ask-level = { $level ->
     [3] Passkey für { $name } verlangen?
    *[other] Zweiten Faktor für { $name } verlangen?
@@ -3313,7 +3295,7 @@ console-access-ask-level = { $level ->
 console-access-ask-change = Zugang zu { $name } ändern?
 console-access-ask-rule = Regel für { $path } speichern?
 console-access-ask-remove = Regel für { $path } entfernen?
-console-access-ask-cancel = Strengere Stufe für { $name } absagen?
+console-access-ask-cancel = Geplante strengere Stufe für { $name } verwerfen?
 console-access-require = { $level ->
     [3] Passkey verlangen
    *[other] Zweiten Faktor verlangen
@@ -3326,22 +3308,17 @@ console-access-weaker-proof = Das senkt den Schutz: Eine schwächere oder älter
 console-access-rules-after = Pfadregeln nach dieser Änderung
 console-access-others-at-once = Das gilt sofort. Nur die Stufe kann später beginnen.
 console-access-cancelled = Nicht mehr geplant
-console-access-readiness = { $count ->
-    [one] { $count } von { $total } erfüllt das heute
-   *[other] { $count } von { $total } erfüllen das heute
+console-access-readiness =
+    { $count ->
+        [one] { $number } von { $total } erfüllt das heute
+       *[other] { $number } von { $total } erfüllen das heute
     }
 console-access-would-be-asked = { $level ->
-    [3] Um einen Passkey gebeten würden: { $count }.
-   *[other] Um einen zweiten Faktor gebeten würden: { $count }.
+    [3] Personen, die einen Passkey hinzufügen müssten: { $count }.
+   *[other] Personen, die einen zweiten Faktor hinzufügen müssten: { $count }.
     }
-console-access-ready = { $count ->
-    [one] ist bereit
-   *[other] sind bereit
-    }
-console-access-not-ready = { $count ->
-    [one] ist nicht bereit
-   *[other] sind nicht bereit
-    }
+console-access-ready = Bereit
+console-access-not-ready = Nicht bereit
 console-access-lose = Personen, die den Zugang verlieren
 console-access-gain = Personen, die Zugang erhalten
 console-access-lacking = { $level ->
@@ -3351,8 +3328,6 @@ console-access-lacking = { $level ->
 console-access-email-code = Personen, die eventuell einen E-Mail-Code eingeben müssen
 console-access-nobody-affected = Niemand erhält oder verliert den Zugang
     .text = Niemand muss wegen dieser Änderung eine Anmeldemethode hinzufügen.
-console-access-address = E-Mail
-console-access-level-today = Heutige Stufe
 console-access-last-active = Zuletzt aktiv
 console-access-first-of = Die ersten { $shown } von { $total }
 console-access-weaker-paths = Diese Pfade behalten eine eigene, schwächere Regel: { $paths }
@@ -3362,8 +3337,8 @@ console-access-when = Ab wann soll das gelten?
 console-access-on-date = An einem Datum
 console-access-date = Startdatum (00:00 UTC)
 console-access-until-then = { $level ->
-    [3] Bis dahin wird um einen Passkey gebeten, wer keinen hat. Das lässt sich überspringen.
-   *[other] Bis dahin wird um einen zweiten Faktor gebeten, wer keinen hat. Das lässt sich überspringen.
+    [3] Wer keinen Passkey hat, wird bis dahin gebeten, einen hinzuzufügen. Das lässt sich überspringen.
+   *[other] Wer keinen zweiten Faktor hat, wird bis dahin gebeten, einen hinzuzufügen. Das lässt sich überspringen.
     }
 console-access-now = Sofort
 console-access-from-now = { $level ->
@@ -3372,7 +3347,7 @@ console-access-from-now = { $level ->
     }
 console-access-remind = { $count ->
     [one] E-Mail an die Person senden, die nicht bereit ist
-   *[other] E-Mail an die { $count } Personen senden, die nicht bereit sind
+   *[other] E-Mail an die { $number } Personen senden, die nicht bereit sind
     }
 console-access-remind-first = E-Mail an die ersten { $count } Personen senden, die nicht bereit sind
 console-access-announced = { $level ->
@@ -3380,7 +3355,7 @@ console-access-announced = { $level ->
    *[other] { $name } verlangt ab dem { $day } einen zweiten Faktor.
     }
 console-access-change-date = Datum ändern
-console-access-cancel-level = Änderung absagen
+console-access-cancel-level = Änderung verwerfen
 console-access-required = { $level ->
     [3] { $name } verlangt jetzt einen Passkey.
    *[other] { $name } verlangt jetzt einen zweiten Faktor.
@@ -3388,14 +3363,14 @@ console-access-required = { $level ->
 console-access-changed = Der Zugang zu { $name } wurde geändert.
 console-access-rule-saved = Die Regel wurde gespeichert.
 console-access-rule-removed = Die Regel wurde entfernt.
-console-access-level-cancelled = Die strengere Stufe wurde abgesagt.
+console-access-level-cancelled = Die geplante strengere Stufe wurde verworfen.
 console-access-reminded = { $count ->
-    [one] { $count } Person erhält eine Erinnerung.
-   *[other] { $count } Personen erhalten eine Erinnerung.
+    [one] { $number } Person erhält eine Erinnerung.
+   *[other] { $number } Personen erhalten eine Erinnerung.
     }
 console-access-not-reminded = { $count ->
-    [one] { $count } Person konnte nicht erinnert werden.
-   *[other] { $count } Personen konnten nicht erinnert werden.
+    [one] { $number } Person konnte nicht erinnert werden.
+   *[other] { $number } Personen konnten nicht erinnert werden.
     }
 
 ## Console: audit log
@@ -3404,36 +3379,31 @@ console-audit-today = Heute, { $day }
 console-audit-yesterday = Gestern, { $day }
 console-audit-utc = Zeiten in UTC
 console-audit-times = { $count }-mal
-console-audit-details = Details
 console-audit-time = Zeit
 console-audit-actor = Von
 console-audit-subject = Konto
-console-audit-token = API-Token
 console-audit-level = Stufe der Sitzung
-console-audit-address = E-Mail-Adresse
 console-audit-recorded-name = Damaliger Name
 console-audit-network = Netzwerk
 console-audit-event = Ereignis
 console-audit-request = Anfrage-ID
-console-audit-no-events = Keine aktuellen Ereignisse
+console-audit-no-events = Keine neueren Ereignisse
 console-audit-no-match = Keine Ereignisse passen zu diesen Filtern
 console-audit-no-match-yet = Bisher nichts gefunden
 console-audit-search = Ereignisse suchen
 console-audit-period = Zeitraum
-console-audit-person = Person
-console-audit-application = Anwendung
 console-audit-kind = Art des Ereignisses
-console-audit-any-time = Jederzeit
+console-audit-any-time = Gesamter Zeitraum
 console-audit-any-person = Alle Personen
 console-audit-any-application = Alle Anwendungen
 console-audit-any-kind = Alle Ereignisse
-console-audit-search-for-others = Für andere Personen nach dem Namen suchen
+console-audit-search-for-others = Andere Personen finden Sie über die Suche
 console-audit-period-today = Heute
 console-audit-period-week = Letzte 7 Tage
 console-audit-period-30-days = Letzte 30 Tage
 console-audit-period-this-month = Dieser Monat
 console-audit-period-last-month = Letzter Monat
-console-audit-period-dates = Daten wählen
+console-audit-period-dates = Tage wählen
 console-audit-since = Erster Tag (UTC)
 console-audit-until = Letzter Tag (UTC)
 console-audit-kind-opened = Geöffnete Anwendungen
@@ -3441,7 +3411,6 @@ console-audit-kind-sign-ins = Anmeldungen
 console-audit-kind-failures = Fehlversuche
 console-audit-kind-warnings = Sicherheitswarnungen
 console-audit-kind-sessions = Sitzungen
-console-audit-kind-methods = Anmeldemethoden
 console-audit-kind-accounts = Konten und Einladungen
 console-audit-kind-groups = Gruppen und Rollen
 console-audit-kind-settings = Einstellungen von Anwendungen
@@ -3449,7 +3418,6 @@ console-audit-kind-api = API-Tokens und -Schlüssel
 console-audit-kind-system = System
 console-audit-apply = Anwenden
 console-audit-clear = Filter entfernen
-console-audit-export = Exportieren
 console-audit-export-hint = Alle Ereignisse, die zu den Filtern passen
 console-audit-verify = Jetzt prüfen
 console-audit-intact = Das Audit-Protokoll ist unversehrt. Geprüfte Ereignisse: { $count }.
@@ -3485,28 +3453,28 @@ console-event-application-level-changed = { $actor } hat die Stufe von { $applic
 console-event-application-opened = { $actor } hat { $application } geöffnet.
 console-event-application-opened-with-password = { $actor } hat { $application } mit einem App-Passwort geöffnet.
 console-event-application-registered = { $actor } hat die Anwendung { $application } hinzugefügt.
-console-event-application-removed = { $actor } hat die Anwendung { $application } entfernt.
+console-event-application-removed = { $actor } hat die Anwendung { $application } gelöscht.
 console-event-file-application-changed = Die Einstellungen von { $application } wurden in einer Konfigurationsdatei geändert.
 console-event-file-application-registered = Die Anwendung { $application } wurde in eine Konfigurationsdatei eingetragen.
 console-event-file-application-removed = Die Anwendung { $application } wurde aus einer Konfigurationsdatei entfernt.
-console-event-secret-removed = { $actor } hat das alte Client-Secret von { $application } entfernt.
-console-event-secret-replaced = { $actor } hat ein neues Client-Secret für { $application } erstellt.
+console-event-secret-removed = { $actor } hat das bisherige Client-Secret von { $application } entfernt.
+console-event-secret-replaced = { $actor } hat das Client-Secret von { $application } ersetzt.
 console-event-events-expired = Ereignisse wurden am Ende ihrer Aufbewahrungsfrist aus dem Audit-Protokoll gelöscht.
 console-event-events-dropped = Alte Ereignisse wurden aus Platzmangel aus dem Audit-Protokoll gelöscht.
 console-event-audit-exported = { $actor } hat Ereignisse aus dem Audit-Protokoll exportiert.
 console-event-command-run = { $actor } hat den Befehl { $name } ausgeführt.
 console-event-factor-added = { $actor } hat die Anmeldemethode { $name } hinzugefügt.
-console-event-factor-anomaly = Ein Passkey von { $subject } kann jetzt synchronisiert werden, oder sein Signaturzähler ist nicht gestiegen.
-console-event-factor-approved = { $actor } hat den Passkey { $name } von { $subject } freigegeben.
-console-event-own-factor-approved = { $actor } hat den eigenen Passkey { $name } freigegeben.
-console-event-factor-cloned = Der Passkey { $name } von { $subject } wurde abgelehnt, weil es möglicherweise eine Kopie gibt.
+console-event-factor-anomaly = Ein Schlüssel von { $subject } kann jetzt synchronisiert werden, oder sein Signaturzähler ist nicht gestiegen.
+console-event-factor-approved = { $actor } hat einen Schlüssel von { $subject } freigegeben ({ $name }).
+console-event-own-factor-approved = { $actor } hat einen eigenen Schlüssel freigegeben ({ $name }).
+console-event-factor-cloned = Ein Schlüssel von { $subject } ({ $name }) wurde abgelehnt, weil es möglicherweise eine Kopie gibt.
 console-event-factor-locked = Die Anmeldung als { $subject } mit { $method } wurde nach zu vielen Fehlversuchen gesperrt.
 console-event-factor-removed = { $actor } hat die Anmeldemethode { $name } von { $subject } entfernt.
 console-event-own-factor-removed = { $actor } hat die eigene Anmeldemethode { $name } entfernt.
 console-event-factor-renamed = { $actor } hat eine Anmeldemethode in { $name } umbenannt.
 console-event-factor-throttled = Die Anmeldung als { $subject } mit { $method } wurde nach mehreren Fehlversuchen verzögert.
 console-event-factor-verified = { $actor } hat die eigene Identität mit { $method } bestätigt.
-console-event-factors-reset = { $actor } hat alle zweiten Faktoren von { $subject } entfernt.
+console-event-factors-reset = { $actor } hat alle Anmeldemethoden von { $subject } entfernt.
 console-event-group-changed = { $actor } hat die Gruppe { $name } geändert.
 console-event-group-renamed = { $actor } hat die Gruppe { $old } in { $new } umbenannt.
 console-event-group-created = { $actor } hat die Gruppe { $name } erstellt.
@@ -3516,7 +3484,7 @@ console-event-group-left = { $actor } hat { $subject } aus der Gruppe { $name } 
 console-event-token-assigned = { $actor } hat { $subject } das Hardware-Token { $name } zugewiesen.
 console-event-token-deleted = { $actor } hat das Hardware-Token { $name } gelöscht.
 console-event-token-imported = { $actor } hat das Hardware-Token { $name } importiert.
-console-event-token-withdrawn = { $actor } hat { $subject } das Hardware-Token { $name } entzogen.
+console-event-token-withdrawn = { $actor } hat das Hardware-Token { $name } von { $subject } zurückgenommen.
 console-event-invitation-revoked = { $actor } hat die Einladung von { $subject } widerrufen.
 console-event-invitation-sent = { $actor } hat { $subject } eingeladen.
 console-event-log-level-changed = { $actor } hat das Log-Level auf { $name } gesetzt.
@@ -3530,8 +3498,8 @@ console-event-recovery-link-issued = { $actor } hat einen Link zur Wiederherstel
 console-event-recovery-link-redeemed = { $subject } hat sich mit einem Link zur Wiederherstellung angemeldet.
 console-event-refresh-token-reused = Ein Refresh-Token von { $subject } für { $application } wurde zweimal verwendet und deshalb widerrufen.
 console-event-reminder-sent = { $actor } hat { $subject } daran erinnert, eine Anmeldemethode hinzuzufügen.
-console-event-role-granted = { $actor } hat { $subject } die Rolle { $role } gegeben.
-console-event-role-key-confirmed = { $actor } hat einen Passkey für die Rolle von { $subject } bestätigt.
+console-event-role-granted = { $actor } hat die Rolle { $role } an { $subject } vergeben.
+console-event-role-key-confirmed = { $actor } hat einen Schlüssel für die Rolle von { $subject } bestätigt.
 console-event-role-revoked = { $actor } hat { $subject } die Rolle { $role } entzogen.
 console-event-sessions-ended = { $actor } hat Sitzungen von { $subject } beendet.
 console-event-own-sessions-ended = { $actor } hat Sitzungen auf eigenen Geräten beendet.
@@ -3542,13 +3510,13 @@ console-event-signed-in = { $subject } hat sich mit { $method } angemeldet.
 console-event-signed-out = { $subject } hat sich abgemeldet.
 console-event-signed-out-by-application = { $subject } hat sich über { $application } abgemeldet.
 console-event-trust-revoked = { $actor } hat einem Browser das Vertrauen entzogen.
-console-event-signing-keys-rotated = { $actor } hat die Signaturschlüssel ausgetauscht.
+console-event-signing-keys-rotated = { $actor } hat die Signaturschlüssel rotiert.
 console-event-store-restored = { $actor } hat eine Sicherung wiederhergestellt.
 console-event-store-upgraded = Die Daten wurden aus einer früheren Version übernommen.
 console-event-by-command = { $name } (Kommandozeile)
 console-event-by-demo = Der Administrator der Demo
 console-event-by-password = Jemand mit dem Admin-Passwort
-console-event-by-somebody = Jemand
+console-event-by-someone = Jemand
 console-event-unknown = (unbekannt)
 console-event-with-email = einem E-Mail-Code
 console-event-with-app = einer Authenticator-App
@@ -3572,18 +3540,14 @@ console-token-count = { $count ->
         [one] { $count } Token auf dieser Seite
        *[other] { $count } Tokens auf dieser Seite
     }
-console-tokens-all = Alle
 console-token-assigned = Zugewiesen
 console-token-unassigned = Nicht zugewiesen
 console-token-in-use = In Gebrauch
-console-token-status = Status
-console-token-person = Person
 console-token-unconfirmed = Noch nicht bestätigt
 console-token-serial = Seriennummer
-console-token-type = Art
 console-token-assignee = Zugewiesen an
 console-token-seed = Seed
-console-token-seed-encoding = Kodierung des Seeds
+console-token-seed-encoding = Codierung des Seeds
 console-token-hex = Hexadezimal
 console-token-totp = TOTP, alle { $seconds } Sekunden
 console-token-hotp = HOTP, zählerbasiert
@@ -3594,15 +3558,14 @@ console-key-file = PSKC- oder CSV-Datei
 console-key-file-password = Passwort (optional)
     .hint = Für eine verschlüsselte Datei: ihr Passwort oder ihr Transportschlüssel in Hexadezimalziffern.
 console-token-seed-hint = Der geheime Schlüssel des Herstellers. Er wird nie wieder angezeigt.
+console-token-seed-invalid = Geben Sie den Seed erneut ein und prüfen Sie seine Codierung: Enthält er nur 0–9 und A–F, ist er meist hexadezimal. Ein Seed hat 16 bis 64 Bytes.
 console-import-tokens = Schlüsseldatei importieren
     .submit = Tokens importieren
 console-add-token = Token hinzufügen
-    .submit = Token hinzufügen
     .done = Token { $serial } wurde hinzugefügt.
     .known = Token { $serial } steht schon in der Liste und bleibt unverändert.
 console-assign-token = Token zuweisen
     .short = Zuweisen
-    .submit = Token zuweisen
     .text = Das Token funktioniert, sobald sich die Person angemeldet und es mit zwei Codes bestätigt hat.
     .done = Token { $serial } wurde { $name } zugewiesen und muss jetzt bestätigt werden.
 console-choose-token = Token wählen
@@ -3616,18 +3579,16 @@ console-take-back-token = Zurücknehmen
     .only = Es ist ihr einziger zweiter Faktor. Um sich wieder anzumelden, braucht sie einen Link zur Wiederherstellung.
     .done = Token { $serial } wurde von { $name } zurückgenommen.
 console-delete-token = Token löschen
-    .short = Löschen
     .question = Token { $serial } löschen?
     .text = Niemand hat dieses Token. Es wird samt seinem Seed gelöscht.
     .used = Es wurde benutzt und kann deshalb nie wieder importiert werden: Seine alten Codes würden sonst erneut gelten.
     .done = Token { $serial } wurde gelöscht.
 console-no-api-tokens = Sie haben keine API-Tokens
-console-api-tokens-own = Dies sind Ihre eigenen Tokens. Sie dürfen nie mehr, als Ihre Rolle erlaubt.
+console-api-tokens-own = Dies sind Ihre eigenen Tokens. Ein Token hat nie mehr Rechte als Ihre Rolle.
 console-api-reference = API-Referenz
-console-api-tokens-intro = Mit einem Token kann ein Programm die Verwaltungs-API in Ihrem Namen verwenden. Es darf nie mehr, als Ihre Rolle erlaubt.
+console-api-tokens-intro = Mit einem Token kann ein Programm die Verwaltungs-API in Ihrem Namen verwenden. Es hat nie mehr Rechte als Ihre Rolle.
 console-api-tokens-demo = API-Tokens gehören zu einem Konto mit einer Rolle. Der Demo-Administrator hat kein Konto.
 console-api-token = API-Token
-console-new-api-token = Neues Token
 console-create-api-token = Token erstellen
 console-api-token-scopes = Berechtigungen
 console-api-token-scopes-hint = Wählen Sie mindestens eine.

@@ -200,6 +200,7 @@ duration-hours =
     }
 # Two days or more. Follows the word "after".
 duration-timeout-days = { $count } days
+duration-period-days = { $count } days
 
 ## Session
 
@@ -2223,6 +2224,8 @@ import-too-many-columns = The row has more than { $count } values. Delete the co
 import-not-utf-8 = The text is not UTF-8, so characters would be lost. Save the file as UTF-8. In Excel, choose the file type “CSV UTF-8”.
 import-open-quote = A quotation mark is opened and never closed.
 import-no-address-column = The file has no column with email addresses. Name it “email” in the first line.
+import-no-address = The email address is missing.
+import-invalid-address = “{ $value }” is not a valid email address.
 import-unknown-status = The status “{ $value }” is unknown. Use “active” or “suspended”, or delete the column.
 import-invalid-group = “{ $name }” is not a group name. A name has up to 32 letters from a to z, digits, dots, dashes and underscores, and no spaces. Separate groups with commas.
 import-skipped-inactive = Skipped, because the file marks the person as suspended or disabled.
@@ -2233,7 +2236,8 @@ import-groups-created = New groups, which were created: { $groups }
 import-groups-removed = Groups removed from earlier invitations: { $groups }
 import-ignored-columns = Ignored columns: { $columns }
 import-more-entries = and { $count } more
-import-duplicate = An earlier entry has the same address, user name, serial number or seed.
+import-duplicate = An earlier entry has the same serial number or seed.
+import-listed-before = “{ $value }” is already listed ({ $place }).
 import-address-reserved = The address is reserved for a former account. Release it first.
 import-name-taken = The user name is taken.
 import-not-xml = The XML is malformed or has a document type declaration (line { $line }).
@@ -2253,8 +2257,6 @@ import-more-problems = Further problems: { $count }
 ## Admin console
 
 admin-title = Administration
-admin-overview = Overview
-admin-audit = Audit log
 admin-no-access = You do not have access to this page
     .text = It needs an administrative role that allows it. An administrator can grant one.
 admin-key-needed = Your role needs a confirmed security key
@@ -2276,7 +2278,10 @@ admin-grant-role = Grant a role
 admin-reason-disabled = The account is disabled.
 
 admin-invited = An invitation was sent to { $address }.
-admin-invitation-report = Invited: { $invited }. Already invited: { $already_invited }. Already have an account: { $have_account }. Inactive or without an address: { $skipped }.
+admin-invitation-report = Invited: { $count }.
+    .already-invited = Already invited: { $count }.
+    .have-account = Already have an account: { $count }.
+    .inactive = Inactive or without an address: { $count }.
 
 admin-token-report = Imported: { $imported }. Already known: { $already_known }. Skipped: { $skipped }.
 
@@ -2300,8 +2305,8 @@ admin-refusal-no-hardware-token = No hardware token has this serial number.
 admin-refusal-choose-person = Choose a person.
 admin-refusal-no-admin-token = You have no such API token. It may have been revoked already.
 admin-refusal-not-token-assignee = This person no longer has the token.
-admin-refusal-token-assigned = This token is assigned to somebody. Take it back first.
-admin-refusal-last-administrator = This is the last administrator. Grant the role to somebody else and confirm their key first.
+admin-refusal-token-assigned = This token is assigned to someone. Take it back first.
+admin-refusal-last-administrator = This is the last administrator. Grant the role to someone else and confirm their key first.
 admin-refusal-test-email-failed = The test email was not sent: { $reply }
 admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
 admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
@@ -2357,12 +2362,12 @@ application-host-outside-cookie-domains = The host { $host } is outside gate.coo
 application-host-of-portal = The host { $host } is that of Postern itself.
 application-host-in-rules-file = The host { $host } is covered by gate.rules_file. A host is either in that file or in a stored application.
 application-host-taken = The host { $host } belongs to the application { $name }.
-application-warning-host = It admits nobody until that is resolved.
-application-warning-strangers = Every account is admitted, and anybody can create one (sign_up).
-application-warning-nobody = Nobody is admitted.
-application-warning-level-3 = Anybody whose mailbox sign_up admits can create an account and add a key. For level 3, admit only groups.
+application-warning-host = It allows nobody until that is resolved.
+application-warning-strangers = Everyone with an account is allowed, and anyone can create one (sign_up).
+application-warning-nobody = Nobody is allowed.
+application-warning-level-3 = Anyone whose mailbox sign_up allows can create an account and add a key. For level 3, allow only groups.
 application-warning-http = Redirect URIs may use http on a private network, where codes travel unencrypted (allow_http).
-application-warning-unknown-group = The group { $group } does not exist, so it admits nobody.
+application-warning-unknown-group = The group { $group } does not exist, so it allows nobody.
 application-warning-previous-secret = The previous secret still works. Remove it once the application uses the new one.
 application-warning-opened-path = An earlier rule makes { $path } public for some methods. Put specific paths first.
 admin-applications = Applications
@@ -2380,7 +2385,7 @@ admin-refusal-no-group = There is no group { $name }. Check the name, or create 
 admin-refusal-no-group-chosen = Choose a group.
 admin-refusal-group-deleted = This group no longer exists.
 admin-refusal-group-name = The group { $name } exists already.
-admin-refusal-group-in-use = Applications admit this group: { $applications }. Change them first.
+admin-refusal-group-in-use = Applications allow this group: { $applications }. Change them first.
 admin-refusal-group-in-file = A configuration file names the group { $name }. Change the file first.
 admin-refusal-too-many-groups = There can be at most { $count } groups.
 admin-refusal-too-many-applications = At most { $count } applications can be registered.
@@ -2405,6 +2410,13 @@ console-search = Search
 console-remove-filter = { $name }: remove this filter
 console-first-page = First page
 console-next = Next
+console-range = { $first } to { $last } of { $total }
+console-names-and-others =
+    { $count ->
+        [0] { $names }
+        [one] { $names } and { $number } other
+       *[other] { $names } and { $number } others
+    }
 console-more = More
 console-actions = Actions
 console-name = Name
@@ -2415,13 +2427,39 @@ console-never = Never
 console-copy = Copy: { $name }
 console-copied = Copied
 console-not-copied = Not copied. Select the text.
-console-level-email = Email
+console-level-email = Email code
 console-level-second-factor = Second factor
 console-level-passkey = Passkey
+console-email = Email
+console-email-address = Email address
+console-person = Person
+console-group = Group
+console-app = Application
+console-status = Status
+console-level = Level
+console-required-level = Required level
+console-strongest-method = Strongest method
+console-who = Who
+console-access = Access
+console-type = Type
+console-description = Description
+console-details = Details
+console-activity = Activity
+console-all = All
+console-export = Export
+console-delete = Delete
+console-check = Check
+console-back-to = Back to { $name }
+console-search-people = Name or email
+console-open-audit-log = Open in the audit log
+console-check-mail-server = Check the mail server
+console-needs-email-code = Needs an email code first
+console-needs-second-factor = Needs a second factor
+console-needs-passkey = Needs a passkey
+console-action-on = { $action }: { $name }
 
 ## Console: overview
 
-console-overview-add-application = Add application
 console-overview-show-people = Show people
 console-to-overview = Go to the overview
 console-cannot-show = This page cannot be shown
@@ -2429,10 +2467,8 @@ console-finish-setting-up = Finish setting up
 console-steps-done = { $done } of { $total } done
 console-step-test-email = Send a test email
 console-step-application = Add an application
-console-step-invite = Invite people
 console-step-administrator = Add a second administrator
 console-step-backups = Schedule backups
-    .hint = To schedule backups, set backup.dir in the configuration and restart Postern.
 console-hide-checklist = Hide the checklist
 console-checklist-hidden = The checklist is now hidden for all administrators.
 console-percent = { $percent }%
@@ -2487,30 +2523,23 @@ console-enrolment = Enrolment
     .email = No second factor
 console-health = Health
 console-health-up = Working
-console-health-down = Not working
-console-health-on-day = on { $day }
+console-health-store-down = Not responding
+console-health-mail-down = Emails cannot be sent
 console-health-storage = Storage
 console-health-email = Email
-    .sent = Sent { $when }
     .none = None sent in 24 hours
 console-health-audit-log = { $percent }% of its limit
 console-health-backups = Backup
-    .made = Made { $when }
+    .made-ago = Made { $ago }
+    .made-on = Made on { $day }
     .none = None yet
     .unscheduled = Not scheduled
 console-attention = Needs attention
     .none = Nothing needs attention
-console-some-people =
-    { $count ->
-        [0] { $names }
-        [one] { $names } and { $number } other
-       *[other] { $names } and { $number } others
-    }
 console-problem-store = Storage is not working
     .text = It may be full or read-only. The server’s log has the reason.
 console-problem-mail = The mail server is not working
     .text = Sign-in codes and invitations are not being sent.
-    .action = Check the mail server
 console-problem-rejected =
     { $count ->
         [one] An invitation was rejected
@@ -2525,7 +2554,7 @@ console-problem-not-enrolled =
     }
     .action = Send a reminder
 console-problem-administrator = There is only one administrator
-    .text = If they lose their passkey, only the command line can help.
+    .text = If they lose their key, only the command line can help.
     .choose = Choose another
     .unconfirmed = The role of { $name } needs a confirmed key.
     .confirm = Confirm a key
@@ -2540,18 +2569,13 @@ console-problem-audit-log = The audit log is near its limit
 
 ## Console: people
 
-console-people-search = Search by name or email
-console-people-export = Export
-console-people-all = All
-console-people-status = Status
+console-people-status =
     .active = Active
     .invited = Invited
     .disabled = Disabled
     .not-enrolled = No second factor
     .has-role = Has a role
     .rejected = Invitation rejected
-console-people-group = Group
-console-people-level = Level
 console-people-in-group = Group: { $name }
 console-people-at-level = Level: { $name }
 console-people-sort = Sort by name
@@ -2560,22 +2584,20 @@ console-people-sort = Sort by name
     .level = Sort by level
     .last-sign-in = Sort by last sign-in
     .newest = Newest first
-console-people-email = Email
-console-people-level-or-invitation = Level or invitation
 console-people-last-sign-in = Last sign-in
 console-people-valid-until = Valid until { $day }
 console-people-expired-on = Expired on { $day }
 console-people-invitation-revoked = Revoked
 console-people-total =
     { $count ->
-        [one] { $count } person
-       *[other] { $count } people
+        [one] { $number } person
+       *[other] { $number } people
     }
 console-people-range = { $first } to { $last } of { $count } people
 console-people-none = No people yet
     .text = People appear here as soon as they are invited.
 console-people-no-match = Nobody matches
-    .button = Show everybody
+    .button = Show everyone
 console-people-actions-for = Actions for { $name }
 console-people-open = Show details
 console-people-selection = Selection
@@ -2594,7 +2616,7 @@ console-bulk-add-group = Add to group
             [one] Add { $count } person to a group?
            *[other] Add { $count } people to a group?
         }
-    .text = They get access to the applications that admit the group.
+    .text = They get access to the applications that allow the group.
     .summary =
         { $count ->
             [one] { $count } person was added to { $group }.
@@ -2612,27 +2634,27 @@ console-bulk-remove-group = Remove from group
             [one] Remove { $count } person from a group?
            *[other] Remove { $count } people from a group?
         }
-    .text = They lose access to the applications that admit them only through this group.
+    .text = They lose access to the applications that allow them only through this group.
     .summary =
         { $count ->
             [one] { $count } person was removed from { $group }.
            *[other] { $count } people were removed from { $group }.
         }
     .result = Removed
-console-bulk-resend = Resend invitation
+console-bulk-resend =
     .question =
         { $count ->
             [one] Resend the invitation to { $count } person?
            *[other] Resend the invitation to { $count } people?
         }
-    .text = The new link is valid for 7 days. Earlier links stop working.
+    .text = The new link is valid for { $days } days. Earlier links stop working.
     .summary =
         { $count ->
             [one] An invitation is on its way to { $count } person.
            *[other] An invitation is on its way to { $count } people.
         }
     .result = Invitation on its way
-console-bulk-revoke = Revoke invitation
+console-bulk-revoke =
     .question =
         { $count ->
             [one] Revoke the invitation of { $count } person?
@@ -2645,7 +2667,7 @@ console-bulk-revoke = Revoke invitation
            *[other] The invitations of { $count } people were revoked.
         }
     .result = Revoked
-console-bulk-remind = Send reminder
+console-bulk-remind =
     .question =
         { $count ->
             [one] Remind { $count } person to add a second factor?
@@ -2658,7 +2680,7 @@ console-bulk-remind = Send reminder
            *[other] A reminder is on its way to { $count } people.
         }
     .result = Reminder on its way
-console-bulk-disable = Disable
+console-bulk-disable =
     .question =
         { $count ->
             [one] Disable { $count } person?
@@ -2676,8 +2698,8 @@ console-bulk-no-groups = Create a group first
 console-bulk-affected = People affected
 console-bulk-skipped =
     { $count ->
-        [one] { $count } person skipped
-       *[other] { $count } people skipped
+        [one] { $number } person skipped
+       *[other] { $number } people skipped
     }
     .already-member = Already in the group.
     .not-member = Not in the group.
@@ -2696,16 +2718,14 @@ console-bulk-back = Back to people
 console-bulk-continue = Continue with the others
 console-invite = Invite people
     .button = Send invitation
-console-invite-again = Invite again
-console-invite-address = Email address
 console-invite-name = Name (optional)
 console-invite-user-name = User name (optional)
     .hint = It cannot be changed after the first sign-in. By default, it comes from the email address.
 console-invite-language = Language of the email
 console-invite-many = More than a few?
-    .text = Invite everybody in a file at once. You see a preview first.
+    .text = Invite everyone in a file at once. You see a preview first.
 console-release = Release a reserved address
-    .question = Did somebody else have the address?
+    .question = Did someone else have the address?
     .text = Former addresses stay reserved, so that nobody inherits their access.
     .warning = A new account can then have the address. Applications that identify people by their address may give it the data of the former owner.
     .done = { $address } was released.
@@ -2713,17 +2733,17 @@ console-import = Import CSV
     .preview = Preview
     .question =
         { $count ->
-            [one] Invite { $count } person?
-           *[other] Invite { $count } people?
+            [one] Invite { $number } person?
+           *[other] Invite { $number } people?
         }
     .lede = Nothing has been saved or sent yet.
     .send =
         { $count ->
-            [one] Send { $count } invitation
-           *[other] Send { $count } invitations
+            [one] Send { $number } invitation
+           *[other] Send { $number } invitations
         }
 console-import-file = CSV file
-    .hint = Up to 10,000 people, saved as UTF-8.
+    .hint = Up to { $count } people, saved as UTF-8.
 console-import-groups = Groups for everyone in the file
 console-import-format = What the file looks like
     .columns = The first line names the columns: “email”, and optionally “name” and “language”.
@@ -2734,24 +2754,24 @@ console-import-nobody = Nobody to invite
 console-import-counts = New: { $new }. Invited before: { $again }.
 console-import-new = New
 console-import-again = Invited before
+console-import-external = Not at your organisation’s domains, so check the spelling: { $addresses }
 console-import-new-groups = Groups that will be created
 console-import-removed-groups = Groups that invited people will lose
 console-import-ignored-columns = Ignored columns
 console-import-already-invited =
     { $count ->
-        [one] { $count } person has this invitation already.
-       *[other] { $count } people have this invitation already.
+        [one] { $number } person has this invitation already.
+       *[other] { $number } people have this invitation already.
     }
+console-people-level-or-invitation = Level or invitation
+console-people-add-administrator = To add an administrator, open a person and choose “More”, then “Grant role”. If the person is not listed, invite them first.
+console-invite-person = Invite a person
 
 ## Console: a person
 
-console-person = Person
-console-person-state = Active
-    .invited = Invited
-    .disabled = Disabled
 console-person-never-signed-in = Never signed in
 console-person-last-active = Last active { $time }
-console-person-details = Details
+console-person-details =
     .created = Created
     .inviter = Invited by
     .former-addresses = Former addresses
@@ -2775,26 +2795,25 @@ console-person-method = passkey
     .email = email code
     .recovery-link = recovery link
     .invitation = invitation
-console-person-check-mail = Check the mail server
 console-reason-disabled = The account is disabled.
 console-reason-invited = The invitation is valid until { $time }.
 console-reason-invitation-expired = The invitation has expired.
 console-reason-invitation-revoked = The invitation was revoked.
-console-reason-waits = After wrong attempts, “{ $method }” is blocked until { $time }.
-console-reason-locked = After 50 wrong attempts, “{ $method }” is locked.
+console-reason-waits = After failed attempts, “{ $method }” is blocked until { $time }.
+console-reason-locked = After { $count } failed attempts, “{ $method }” is locked.
 console-reason-recovery-link-needed = No second factor is left that works, so they need a recovery link.
 console-reason-recovery-link-issued = A recovery link is valid until { $time }.
 console-reason-suspended = Methods are suspended after “This wasn’t me”. The person reviews them on their Security page.
 console-reason-unsupported = This installation no longer supports “{ $method }”.
 console-reason-damaged = The stored data of “{ $method }” is damaged. Remove this method.
 console-reason-other-host = “{ $method }” works only at the portal’s former host, { $host }.
-console-reason-cloned = A security key was refused because there may be a copy of it. Replace the key.
+console-reason-cloned = A key was refused because there may be a copy of it. Replace the key.
 console-reason-approved-key = Applications that need a passkey stay closed until a new key is added and approved.
 console-reason-role-key = Their role works only once a key is confirmed for it.
 console-reason-address-not-verified = An operator set this address. No application opens until the person enters an email code sent to it.
 console-reason-second-factor = The portal requires a second factor, which they must add first.
 console-reason-no-recovery-codes = All recovery codes are used.
-console-reason-longer-codes = After many wrong guesses, email codes have 8 digits.
+console-reason-longer-codes = After many failed attempts, email codes have 8 digits.
 console-reason-limit = Too many codes were requested for this address. A new browser gets none until { $time }.
     .portal = The portal has reached its hourly email limit. A new browser gets no code until { $time }.
     .browser = One of their browsers requested too many codes, and gets none until { $time }.
@@ -2804,7 +2823,7 @@ console-reason-mail-down = No email can be sent, because the mail server is not 
 console-reason-email-rejected = The mail server rejected the last email to this address: { $reply }
 console-reason-email-delayed = The last email to this address could not be sent yet: { $reply }
 console-reason-email-expired = The last email to this address could not be sent in time.
-console-reason-store = Sign-ins can fail for everybody, because the store has a problem: { $problem }
+console-reason-store = Sign-ins can fail for everyone, because the store has a problem: { $problem }
 console-person-methods = Sign-in methods
     .none = No second factor
 console-person-assign-token = Assign hardware token
@@ -2820,40 +2839,33 @@ console-person-factor = Added on { $time }
     .not-confirmed = Not confirmed for the role
 console-person-applications = Can open { $allowed } of { $total }
     .none = No applications yet
-    .name = Application
-    .level = Required level
-    .access = Access
 console-person-allowed = Allowed
     .public = Public
-    .everyone = Allowed for every account
+    .everyone = Allowed for everyone with an account
     .through = Allowed through { $group }
     .address = Allowed by email address
     .domain = Allowed through the domain { $domain }
-console-person-refused = Not among those admitted
+console-person-refused = Not allowed
     .group = Not in { $group }
     .groups = Not in { $groups } or { $last }
     .no-rule = No rule covers the URL
     .disabled = Account disabled
-console-person-needs = Needs a second factor
-    .passkey = Needs a passkey
-    .email = Needs an email code first
+console-person-needs =
     .factor-from = Needs a second factor from { $day }
     .passkey-from = Needs a passkey from { $day }
 console-person-check-url = Check a URL
     .hint = Behind a reverse proxy, a path can have its own rule.
-    .button = Check
 console-person-devices = Devices
     .none = Not signed in anywhere
 console-person-programs = Access for programs
     .api-token = API token “{ $name }”
     .app-passwords = App passwords: { $count }
-console-person-activity = Activity
+console-person-activity =
     .recent = Recent activity
     .none = No activity yet
-    .audit-log = Open in the audit log
     .hint = This is the person’s own activity log. Opened applications and changes to groups are in the audit log.
 console-person-unlock = Unlock
-    .done = The wrong attempts of { $name } were reset.
+    .done = The failed attempts of { $name } were reset.
 console-person-remind = Send reminder
     .done = A reminder is on its way to { $address }.
 console-person-resend = Resend invitation
@@ -2901,7 +2913,7 @@ console-person-enable = Enable
     .done = { $name } was enabled.
 console-person-delete = Delete account
     .question = Delete the account of { $name }?
-    .warning = This cannot be undone. For somebody who leaves, disable the account instead.
+    .warning = This cannot be undone. For someone who leaves, disable the account instead.
     .text = The account is deleted with its methods, groups and sessions, and its API keys are suspended. The audit log keeps its events.
     .done = The account of { $name } was deleted.
 console-person-own-account = This is your own account.
@@ -2912,7 +2924,6 @@ console-person-loses-api-tokens = { $count ->
            *[other] Their { $count } API tokens are revoked.
         }
 console-person-loses-issued = The open invitations and recovery links that they issued stop working.
-console-person-and-more = { $names } and { $count } more
 console-person-recovery = Issue recovery link
     .question = Issue a recovery link for { $name }?
     .warning = First verify who is asking, for example in a video call.
@@ -2921,9 +2932,9 @@ console-person-recovery = Issue recovery link
     .lost-hint = They stop working now, and so do the sessions that used them.
 console-person-recovery-link = Recovery link
     .title = Pass this link on to { $name }
-    .text = It works once, for 24 hours, and is not shown again. Do not send it to the account’s mailbox.
+    .text = It works once, for { $hours } hours, and is not shown again. Do not send it to the account’s mailbox.
     .removed = Removed: { $methods }.
-    .back = Back to { $name }
+    .kept = No method was removed. The account still has: { $methods }. If one was lost, remove it on the person’s page, so that nobody else can use it.
 console-person-edit = Edit details
 console-person-set-name = Change name
     .hint = Without a name, the user name is shown.
@@ -2935,6 +2946,8 @@ console-person-set-address = Change email address
     .invited = An invitation that is still valid is sent to the new address, and its earlier link stops working.
     .done = The address of { $name } is now { $address }.
 console-person-set-groups = Change groups
+    .join = Add to
+    .leave = Remove from
     .link = Change
     .hint = Groups decide which applications the person can open.
     .unchanged = The groups of { $name } are unchanged.
@@ -2982,23 +2995,18 @@ console-email-kind = Notification
     .api-key = API key
     .test = Test email
 console-test-email-send = Send test email
-console-test-email-to = Recipient
 console-test-email-sent = The mail server accepted a test email to { $address }. If it does not arrive, check the spam folder and the mail server’s log.
 console-test-email-in-outbox = The test email is in the demo’s outbox.
 console-settings-intro = To change a setting, edit the configuration file or its environment variable, and restart Postern.
 console-settings-not-set = Not set
 console-settings-yes = Yes
 console-settings-no = No
-console-settings-working = Working
 console-settings-mail-server = Mail server
-console-settings-mail-state = Nothing sent in the last 24 hours
-    .failing = Emails cannot be sent
-    .demo = None: the demo shows emails in its outbox
+console-settings-demo-mail = None: the demo shows emails in its outbox
 console-settings-last-sent = Last sent
 console-settings-last-test = Test passed
-console-settings-store = Storage
-    .down = Not responding
-    .embedded = Embedded store
+console-settings-no-backups = No backups are scheduled. To schedule them, set backup.dir in the configuration to a directory that Postern can write to, and restart Postern.
+console-settings-embedded-store = Embedded store
 console-settings-portal = Portal
     .name = Name
     .origin = Address
@@ -3011,7 +3019,7 @@ console-settings-email = Email
     .no-limit = None
 console-settings-accounts = Accounts
     .sign-up = Who can sign up
-    .open = Anybody
+    .open = Anyone
     .closed = Only invited people
     .listed = Invited people, and { $list }
     .domains = Email domains
@@ -3035,7 +3043,7 @@ console-settings-features = Optional features
     .clients = MFA API
     .off = Off
     .accounts = People with an account
-    .everyone = Anybody
+    .everyone = Anyone
 
 ## Console: groups and pickers
 
@@ -3043,31 +3051,19 @@ console-no-groups = No groups yet
 console-search-groups = Search groups
 console-choose-from-groups = { $count ->
     [one] Show 1 more group
-   *[other] Choose from { $count } groups
+   *[other] Choose from { $number } groups
     }
-console-picker-search = Search by name or email
 console-picker-nobody = Nobody matches this search.
 console-picker-first = Showing { $shown } of { $total }. Search to find the others.
-console-picker-invited = Invited
-console-picker-disabled = Disabled
-console-picker-has-role = Has a role
-console-group = Group
 console-groups-intro = Put people in a group, then let the group open applications.
 console-no-matching-groups = No group matches this search.
-console-group-count = { $count ->
-        [one] { $count } group
-       *[other] { $count } groups
-    }
-console-group-description = Description
+console-group-description =
     .optional = Description (optional)
 console-group-members = Members
 console-group-member-count = { $count ->
-        [one] { $count } member
-       *[other] { $count } members
+        [one] { $number } member
+       *[other] { $number } members
     }
-console-group-member-email = Email
-console-group-member-status = Status
-console-group-member-active = Active
 console-group-no-members = This group has no members.
 console-group-in-people = Show under People
 console-group-no-applications = No applications
@@ -3079,7 +3075,6 @@ console-group-already-member = Member
 console-group-continue = Continue
 console-group-remove = Remove
     .described = Remove { $name } from the group
-console-new-group = New group
 console-create-group = Create group
 console-group-created = The group { $name } was created.
 console-group-name-hint = Up to 32 letters from a to z, digits, dots, dashes and underscores. No spaces.
@@ -3088,27 +3083,25 @@ console-group-rename-warning = Applications see this name. If you change it, als
 console-group-in-file = A configuration file names this group. To rename or delete it, change the file first.
 console-group-saved = The group { $name } was saved.
 console-group-renamed = The group { $old } was renamed to { $name }.
-console-group-delete = Delete
 console-delete-group = Delete group
     .question = Delete the group { $name }?
     .impossible = The group { $name } cannot be deleted yet
     .unused = It has no members, and no application names it.
     .members = { $count ->
-        [one] { $count } person loses this group:
-       *[other] { $count } people lose this group:
+        [one] { $number } person loses this group:
+       *[other] { $number } people lose this group:
     }
     .effect = Its members can still open the same applications, but lose any rights that an application grants by the group’s name. This cannot be undone.
 console-group-more-members = { $count ->
-        [one] and { $count } other
-       *[other] and { $count } others
+        [one] and { $number } other
+       *[other] and { $number } others
     }
-console-group-in-use = These applications admit the group. Remove it from their rules first.
+console-group-in-use = These applications allow the group. Remove it from their rules first.
 console-group-back = Back to the group
 console-group-deleted = The group { $name } was deleted.
 
 ## Console: applications
 
-console-app = Application
 console-app-openid = OpenID Connect
     .hint = The application has a setting for single sign-on, OIDC or OAuth.
 console-app-proxy = Reverse proxy
@@ -3120,12 +3113,9 @@ console-app-source =
     .demo = Demo
 console-app-none = No applications yet
     .text = Applications sign people in with OpenID Connect, or are behind a reverse proxy.
-console-app-search = Search name or address
-console-app-search-people = Search people
+console-app-search = Search by name or address
 console-app-no-match = Nothing matches
-console-app-range = { $first } to { $last } of { $total }
 console-app-filter =
-    .all = All
     .warnings = With warnings
 console-app-warnings =
     { $count ->
@@ -3134,18 +3124,12 @@ console-app-warnings =
     }
 console-app-column =
     .address = Address
-    .who = Who
-    .level = Level
-    .email = Email
-    .reaches = Best method
-    .access = Access
 console-app-last-request = Last request
-    .label = Last request:
+    .at = Last request: { $time }
 console-app-no-request = No request yet
 console-app-no-recent-request = No recent request
 console-app-connected = Connected
 console-app-connection = Connection
-console-app-activity = Activity
 console-app-open = Open
 console-app-edit = Edit settings
 console-app-add = Add application
@@ -3154,19 +3138,19 @@ console-app-added-proxy = { $name } was added. It is protected once your proxy h
 console-app-added-openid = { $name } was added. Enter these values in the application.
 console-app-optional = { $label } (optional)
 console-app-name-hint = People see it when they sign in.
-console-app-description = Description
+console-app-description =
     .hint = Shown on the application’s tile.
 console-app-start-page = Start page
     .hint = Where the tile leads. By default, the application’s first host.
 console-app-hosts = Hosts
-    .hint = One per line. A host that you remove admits nobody.
-console-app-hosts-within = One per line, without https://, and within { $domains }.
-console-app-host-removed = { $host } admits nobody now.
+    .hint = One per line. A host that you remove allows nobody.
+console-app-hosts-within = One per line, within { $domains }.
+console-app-host-removed = { $host } allows nobody now.
 console-app-redirect-uris = Redirect URIs
     .hint = One per line, exactly as the application sends it. It may call this its callback URL.
 console-app-allow-http = Allow http on a private network
     .hint = Authorisation codes then travel unencrypted.
-console-app-client-type = Type
+console-app-client-type =
     .confidential = Server
     .confidential-hint = Keeps a client secret. Right for most applications.
     .public = Browser or native app
@@ -3207,30 +3191,25 @@ console-app-header =
     .email = Header with the person’s email address
 console-app-configuration = Configuration to paste
     .hint = The first lines of each file say where it goes, and what to add for each application.
+console-app-omitted-hosts = This configuration does not cover { $hosts }. Edit the hosts in its use_backend line before you use it.
 console-app-proxy-checks = Before you rely on it
     .trusted = Add the proxy’s IP address to trusted_proxies.
     .address = The files reach Postern over plain HTTP. Change its address if the proxy runs on another machine or in a container.
-    .direct = Make the application reachable only through the proxy. With direct access, anybody can pose as any person.
+    .direct = Make the application reachable only through the proxy. With direct access, anyone can pose as any person.
     .hosts = Serve it only on its own hosts, or the rules of another host can open it.
 console-app-refusals = Recent refusals
     .none = No request was refused in the last 30 days.
 console-app-reason =
-    .passkey = Needs a passkey
-    .second-factor = Needs a second factor
-    .not-admitted = Not admitted
-    .email-code = Needs an email code first
+    .not-admitted = Not allowed
     .fresh = Needs a recent verification
     .no-rule = No rule covers the request
     .ambiguous-path = The path is ambiguous
 console-app-events = Latest events
-console-app-open-audit-log = Open in the audit log
-console-app-nobody = Nobody is admitted
-console-app-path-rules-differ = Path rules can admit other people.
+console-app-nobody = Nobody is allowed
+console-app-path-rules-differ = Path rules can allow other people.
 console-app-check = Check access
     .lede = What happens if a person signs in with their strongest method.
-    .person = Person
     .url = URL
-    .button = Check
     .profile = Show person
     .invited = They have not accepted their invitation.
 console-app-check-person = Check access: { $name }
@@ -3246,13 +3225,14 @@ console-app-delete-question = Delete { $name }?
 console-app-delete-hosts = Your proxy will refuse every request to { $hosts }.
 console-app-delete-people =
     { $count ->
-        [one] { $count } person loses access
-       *[other] { $count } people lose access
+        [one] { $number } person loses access
+       *[other] { $number } people lose access
     }
 console-app-deleted = { $name } was deleted.
-console-app-invited = Invited
 console-app-request-refused = Request refused
 console-app-invalid = Check “{ $label }”. { $expectation }
+console-app-expects-uris = Start each with https://, and enter up to 10, without wildcard or fragment. http works on localhost, or with “{ $checkbox }”. A native app can use its own scheme.
+console-app-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org or https://wiki.example.org, without path, port or wildcard.
 
 ## Console: who may open an application
 
@@ -3260,11 +3240,15 @@ console-access-who-can-open = Who can open it
 console-access-title = Who can open { $name }
 console-access-initial-hint = You can add single people later.
 console-access-admitted = { $count ->
-    [0] No active person is admitted.
-    [one] { $count } active person is admitted.
-   *[other] { $count } active people are admitted.
+    [0] No active person is allowed.
+    [one] { $number } active person is allowed.
+   *[other] { $number } active people are allowed.
     }
-console-access-everyone = Every account
+console-access-invited = { $count ->
+    [one] { $number } invited person is not counted until they sign in.
+   *[other] { $number } invited people are not counted until they sign in.
+    }
+console-access-everyone = Everyone with an account
 console-access-domain = Everyone at { $domain }
 console-access-nobody = Nobody
 console-access-anyone = Anyone
@@ -3274,12 +3258,16 @@ console-access-search = Name, email address or domain
 console-access-found = People who match “{ $search }”
 console-access-whole-domain = Whole domain
 console-access-chosen = Already chosen
-console-access-required-level = Required level
-console-access-level = Level
-    .email = A code by email.
+console-access-level =
+    .email = No second factor.
     .second-factor = Also an app or token.
     .passkey = Resists phishing.
-console-access-can-meet = { $count } of { $total } can meet this.
+console-access-can-meet =
+    { $count ->
+        [one] { $number } of { $total } can meet this.
+       *[other] { $number } of { $total } can meet this.
+    }
+console-access-portal-minimum = The portal itself requires a second factor.
 console-access-fresh = Ask to verify again
     .never = Not during a session
 console-access-after = Every { $age }
@@ -3288,7 +3276,6 @@ console-access-rules = Path rules
     .hint = The first rule that matches applies.
 console-access-path = Path
     .hint = Such as /admin. The rule also covers everything below it.
-console-access-who = Who
 console-access-all-paths = All paths
 console-access-other-paths = All other paths
 console-access-no-sign-in = No sign-in
@@ -3315,7 +3302,6 @@ console-access-review = Review changes
     .hint = You will see who is affected before anything is saved.
 console-access-not-saved = Nothing has been saved yet.
 console-access-unchanged = These are already the saved settings
-console-access-back = Back to { $name }
 console-access-ask-level = { $level ->
     [3] Require a passkey for { $name }?
    *[other] Require a second factor for { $name }?
@@ -3336,22 +3322,17 @@ console-access-weaker-proof = This lowers the protection: a weaker or older sign
 console-access-rules-after = Path rules after this change
 console-access-others-at-once = This applies at once. Only the level can start later.
 console-access-cancelled = No longer planned
-console-access-readiness = { $total ->
-    [one] { $count } of { $total } person can meet this today
-   *[other] { $count } of { $total } people can meet this today
+console-access-readiness =
+    { $count ->
+        [0] { $number } of { $total } can meet this today
+       *[other] { $number } of { $total } people can meet this today
     }
 console-access-would-be-asked = { $level ->
     [3] { $count } would be asked to add a passkey.
    *[other] { $count } would be asked to add a second factor.
     }
-console-access-ready = { $count ->
-    [one] is ready
-   *[other] are ready
-    }
-console-access-not-ready = { $count ->
-    [one] is not ready
-   *[other] are not ready
-    }
+console-access-ready = Ready
+console-access-not-ready = Not ready
 console-access-lose = People who lose access
 console-access-gain = People who gain access
 console-access-lacking = { $level ->
@@ -3361,8 +3342,6 @@ console-access-lacking = { $level ->
 console-access-email-code = People who may be asked for an email code
 console-access-nobody-affected = Nobody gains or loses access
     .text = Nobody has to add a sign-in method because of this change.
-console-access-address = Email
-console-access-level-today = Level today
 console-access-last-active = Last active
 console-access-first-of = First { $shown } of { $total }
 console-access-weaker-paths = These paths keep a weaker rule of their own: { $paths }
@@ -3382,7 +3361,7 @@ console-access-from-now = { $level ->
     }
 console-access-remind = { $count ->
     [one] Email the person who is not ready
-   *[other] Email the { $count } people who are not ready
+   *[other] Email the { $number } people who are not ready
     }
 console-access-remind-first = Email the first { $count } people who are not ready
 console-access-announced = { $level ->
@@ -3395,17 +3374,17 @@ console-access-required = { $level ->
     [3] { $name } now needs a passkey.
    *[other] { $name } now needs a second factor.
     }
-console-access-changed = Access to { $name } has been changed.
-console-access-rule-saved = The rule has been saved.
-console-access-rule-removed = The rule has been removed.
-console-access-level-cancelled = The stricter level has been cancelled.
+console-access-changed = Access to { $name } was changed.
+console-access-rule-saved = The rule was saved.
+console-access-rule-removed = The rule was removed.
+console-access-level-cancelled = The stricter level was cancelled.
 console-access-reminded = { $count ->
-    [one] { $count } person gets a reminder.
-   *[other] { $count } people get a reminder.
+    [one] { $number } person gets a reminder.
+   *[other] { $number } people get a reminder.
     }
 console-access-not-reminded = { $count ->
-    [one] { $count } person could not be reminded.
-   *[other] { $count } people could not be reminded.
+    [one] { $number } person could not be reminded.
+   *[other] { $number } people could not be reminded.
     }
 
 ## Console: audit log
@@ -3414,13 +3393,10 @@ console-audit-today = Today, { $day }
 console-audit-yesterday = Yesterday, { $day }
 console-audit-utc = Times in UTC
 console-audit-times = { $count } times
-console-audit-details = Details
 console-audit-time = Time
 console-audit-actor = By
 console-audit-subject = Account
-console-audit-token = API token
 console-audit-level = Level of the session
-console-audit-address = Email address
 console-audit-recorded-name = Name at the time
 console-audit-network = Network
 console-audit-event = Event
@@ -3430,14 +3406,12 @@ console-audit-no-match = No events match these filters
 console-audit-no-match-yet = Nothing found so far
 console-audit-search = Search events
 console-audit-period = Period
-console-audit-person = Person
-console-audit-application = Application
 console-audit-kind = Kind of event
 console-audit-any-time = Any time
-console-audit-any-person = Anybody
+console-audit-any-person = Anyone
 console-audit-any-application = Any application
 console-audit-any-kind = Any event
-console-audit-search-for-others = To find somebody else, search for their name
+console-audit-search-for-others = To find someone else, search for their name
 console-audit-period-today = Today
 console-audit-period-week = Last 7 days
 console-audit-period-30-days = Last 30 days
@@ -3451,7 +3425,6 @@ console-audit-kind-sign-ins = Sign-ins
 console-audit-kind-failures = Failed attempts
 console-audit-kind-warnings = Security warnings
 console-audit-kind-sessions = Sessions
-console-audit-kind-methods = Sign-in methods
 console-audit-kind-accounts = Accounts and invitations
 console-audit-kind-groups = Groups and roles
 console-audit-kind-settings = Application settings
@@ -3459,7 +3432,6 @@ console-audit-kind-api = API tokens and keys
 console-audit-kind-system = System
 console-audit-apply = Apply
 console-audit-clear = Clear filters
-console-audit-export = Export
 console-audit-export-hint = All events that match the filters
 console-audit-verify = Verify now
 console-audit-intact = The audit log is intact. Events checked: { $count }.
@@ -3475,7 +3447,7 @@ console-event-account-enabled = { $actor } enabled the account of { $subject }.
 console-event-account-exported = { $actor } exported their data.
 console-event-account-renamed = { $actor } changed the name of { $subject }.
 console-event-own-account-renamed = { $actor } changed their name.
-console-event-account-reported = Somebody chose “This wasn’t me” in an email to { $subject }.
+console-event-account-reported = Someone chose “This wasn’t me” in an email to { $subject }.
 console-event-account-unlocked = { $actor } unlocked the account of { $subject }.
 console-event-address-changed = { $actor } changed the email address of { $subject } to { $address }.
 console-event-own-address-changed = { $actor } changed their email address to { $address }.
@@ -3495,28 +3467,28 @@ console-event-application-level-changed = { $actor } set the level of { $applica
 console-event-application-opened = { $actor } opened { $application }.
 console-event-application-opened-with-password = { $actor } opened { $application } with an app password.
 console-event-application-registered = { $actor } added the application { $application }.
-console-event-application-removed = { $actor } removed the application { $application }.
+console-event-application-removed = { $actor } deleted the application { $application }.
 console-event-file-application-changed = The settings of { $application } were changed in a configuration file.
 console-event-file-application-registered = The application { $application } was added to a configuration file.
 console-event-file-application-removed = The application { $application } was removed from a configuration file.
-console-event-secret-removed = { $actor } removed the old client secret of { $application }.
-console-event-secret-replaced = { $actor } created a new client secret for { $application }.
+console-event-secret-removed = { $actor } removed the previous client secret of { $application }.
+console-event-secret-replaced = { $actor } replaced the client secret of { $application }.
 console-event-events-expired = Events were deleted from the audit log at the end of their retention period.
 console-event-events-dropped = Old events were deleted from the audit log for lack of space.
 console-event-audit-exported = { $actor } exported events from the audit log.
 console-event-command-run = { $actor } ran the command { $name }.
 console-event-factor-added = { $actor } added the sign-in method { $name }.
-console-event-factor-anomaly = A passkey of { $subject } can now be synced, or its signature counter did not increase.
-console-event-factor-approved = { $actor } approved the passkey { $name } of { $subject }.
-console-event-own-factor-approved = { $actor } approved their passkey { $name }.
-console-event-factor-cloned = The passkey { $name } of { $subject } was refused, because there may be a copy of it.
+console-event-factor-anomaly = A key of { $subject } can now be synced, or its signature counter did not increase.
+console-event-factor-approved = { $actor } approved a key of { $subject } ({ $name }).
+console-event-own-factor-approved = { $actor } approved one of their keys ({ $name }).
+console-event-factor-cloned = A key of { $subject } ({ $name }) was refused, because there may be a copy of it.
 console-event-factor-locked = Signing in as { $subject } with { $method } was locked after too many failed attempts.
 console-event-factor-removed = { $actor } removed the sign-in method { $name } of { $subject }.
 console-event-own-factor-removed = { $actor } removed their sign-in method { $name }.
 console-event-factor-renamed = { $actor } renamed a sign-in method to { $name }.
 console-event-factor-throttled = Signing in as { $subject } with { $method } was slowed down after several failed attempts.
 console-event-factor-verified = { $actor } confirmed their identity with { $method }.
-console-event-factors-reset = { $actor } removed all second factors of { $subject }.
+console-event-factors-reset = { $actor } removed all sign-in methods of { $subject }.
 console-event-group-changed = { $actor } changed the group { $name }.
 console-event-group-renamed = { $actor } renamed the group { $old } to { $new }.
 console-event-group-created = { $actor } created the group { $name }.
@@ -3526,7 +3498,7 @@ console-event-group-left = { $actor } removed { $subject } from the group { $nam
 console-event-token-assigned = { $actor } assigned the hardware token { $name } to { $subject }.
 console-event-token-deleted = { $actor } deleted the hardware token { $name }.
 console-event-token-imported = { $actor } imported the hardware token { $name }.
-console-event-token-withdrawn = { $actor } withdrew the hardware token { $name } from { $subject }.
+console-event-token-withdrawn = { $actor } took back the hardware token { $name } from { $subject }.
 console-event-invitation-revoked = { $actor } revoked the invitation of { $subject }.
 console-event-invitation-sent = { $actor } invited { $subject }.
 console-event-log-level-changed = { $actor } set the log level to { $name }.
@@ -3534,15 +3506,15 @@ console-event-operator-refused = { $actor } tried an administrative action witho
 console-event-quorum-code-shown = A code of the quorum { $name } was shown.
 console-event-quorum-dealt = The shares of the quorum { $name } were created.
 console-event-quorum-redealt = The shares of the quorum { $name } were replaced.
-console-event-quorum-requested = Somebody asked the quorum { $name } for approval.
+console-event-quorum-requested = Someone asked the quorum { $name } for approval.
 console-event-codes-renewed = { $actor } created new recovery codes.
-console-event-recovery-link-issued = { $actor } created a recovery link for { $subject }.
+console-event-recovery-link-issued = { $actor } issued a recovery link for { $subject }.
 console-event-recovery-link-redeemed = { $subject } signed in with a recovery link.
 console-event-refresh-token-reused = A refresh token of { $subject } for { $application } was used twice, and was revoked.
 console-event-reminder-sent = { $actor } reminded { $subject } to add a sign-in method.
-console-event-role-granted = { $actor } gave { $subject } the role { $role }.
-console-event-role-key-confirmed = { $actor } confirmed a passkey for the role of { $subject }.
-console-event-role-revoked = { $actor } took the role { $role } away from { $subject }.
+console-event-role-granted = { $actor } granted { $subject } the role { $role }.
+console-event-role-key-confirmed = { $actor } confirmed a key for the role of { $subject }.
+console-event-role-revoked = { $actor } revoked the role { $role } of { $subject }.
 console-event-sessions-ended = { $actor } ended sessions of { $subject }.
 console-event-own-sessions-ended = { $actor } ended sessions on their devices.
 console-event-sign-in-failed = An attempt to sign in as { $subject } with { $method } failed.
@@ -3557,8 +3529,8 @@ console-event-store-restored = { $actor } restored a backup.
 console-event-store-upgraded = The data was upgraded from an earlier version.
 console-event-by-command = { $name } (command line)
 console-event-by-demo = The demo’s administrator
-console-event-by-password = Somebody with the admin password
-console-event-by-somebody = Somebody
+console-event-by-password = Someone with the admin password
+console-event-by-someone = Someone
 console-event-unknown = (unknown)
 console-event-with-email = an email code
 console-event-with-app = an authenticator app
@@ -3582,15 +3554,11 @@ console-token-count = { $count ->
         [one] { $count } token on this page
        *[other] { $count } tokens on this page
     }
-console-tokens-all = All
 console-token-assigned = Assigned
 console-token-unassigned = Not assigned
 console-token-in-use = In use
-console-token-status = Status
-console-token-person = Person
 console-token-unconfirmed = Not confirmed yet
 console-token-serial = Serial number
-console-token-type = Type
 console-token-assignee = Assigned to
 console-token-seed = Seed
 console-token-seed-encoding = Encoding of the seed
@@ -3604,29 +3572,27 @@ console-key-file = PSKC or CSV file
 console-key-file-password = Password (optional)
     .hint = For an encrypted file: its password, or its transport key in hexadecimal digits.
 console-token-seed-hint = The secret key from the vendor. It is never shown again.
-console-import-tokens = Import a key file
+console-token-seed-invalid = Enter the seed again, and check its encoding: one with only 0–9 and A–F is usually hexadecimal. A seed has 16 to 64 bytes.
+console-import-tokens = Import key file
     .submit = Import tokens
-console-add-token = Add a token
-    .submit = Add token
+console-add-token = Add token
     .done = Token { $serial } was added.
     .known = Token { $serial } is in the list already, and was left as it is.
-console-assign-token = Assign a token
+console-assign-token = Assign token
     .short = Assign
-    .submit = Assign token
     .text = The token works once the person has signed in and confirmed it with two codes.
     .done = Token { $serial } was assigned to { $name }, who now has to confirm it.
 console-choose-token = Choose a token
 console-no-free-tokens = No token is available
-    .text = A token has to be imported, or taken back from somebody, before it can be assigned.
+    .text = A token has to be imported, or taken back from someone, before it can be assigned.
 console-take-back-token = Take back
     .submit = Take back token
     .question = Take back token { $serial }?
-    .confirmed = This person can no longer sign in with the token, and the sessions that it has verified end. You can then assign it to somebody else.
-    .unconfirmed = This person has not confirmed the token, so they sign in as before. You can then assign it to somebody else.
+    .confirmed = This person can no longer sign in with the token, and the sessions that it has verified end. You can then assign it to someone else.
+    .unconfirmed = This person has not confirmed the token, so they sign in as before. You can then assign it to someone else.
     .only = It is their only second factor. They will need a recovery link to sign in again.
     .done = Token { $serial } was taken back from { $name }.
 console-delete-token = Delete token
-    .short = Delete
     .question = Delete token { $serial }?
     .text = Nobody has this token. It is deleted together with its seed.
     .used = It has been used, so it can never be imported again: its old codes would work a second time.
@@ -3637,7 +3603,6 @@ console-api-reference = API reference
 console-api-tokens-intro = A token lets a program use the admin API in your name. It can never do more than your role allows.
 console-api-tokens-demo = API tokens belong to an account with a role. The demo administrator has no account.
 console-api-token = API token
-console-new-api-token = New token
 console-create-api-token = Create token
 console-api-token-scopes = Scopes
 console-api-token-scopes-hint = Choose at least one.

@@ -29,7 +29,7 @@ layout-enlarge = Agrandir
 layout-shrink = Réduire
 layout-submit-at = Valider automatiquement après { $digits } chiffres
 layout-demo = Démo
-layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Rien ne quitte cet ordinateur.
+layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Rien ne quitte cet ordinateur.
     .outbox = boîte d’envoi
     .authenticator = authentificateur de démonstration
 
@@ -200,6 +200,7 @@ duration-hours =
        *[other] { $count } heures
     }
 duration-timeout-days = { $count } jours
+duration-period-days = { $count } jours
 
 ## Session
 
@@ -2222,6 +2223,8 @@ import-too-many-columns = La ligne a plus de { $count } valeurs. Supprimez les c
 import-not-utf-8 = Le texte n’est pas en UTF-8, des caractères seraient donc perdus. Enregistrez le fichier en UTF-8. Dans Excel, choisissez le type de fichier « CSV UTF-8 ».
 import-open-quote = Un guillemet est ouvert et jamais fermé.
 import-no-address-column = Le fichier n’a pas de colonne d’adresses e-mail. Nommez-la « email » dans la première ligne.
+import-no-address = L’adresse e-mail est manquante.
+import-invalid-address = « { $value } » n’est pas une adresse e-mail valide.
 import-unknown-status = Le statut « { $value } » est inconnu. Utilisez « active » ou « suspended », ou supprimez la colonne.
 import-invalid-group = « { $name } » n’est pas un nom de groupe. Un nom comporte jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas, sans espaces. Séparez les groupes par des virgules.
 import-skipped-inactive = Personne ignorée, car le fichier l’indique comme suspendue ou désactivée.
@@ -2232,7 +2235,8 @@ import-groups-created = Nouveaux groupes, qui ont été créés : { $groups }
 import-groups-removed = Groupes retirés d’invitations antérieures : { $groups }
 import-ignored-columns = Colonnes ignorées : { $columns }
 import-more-entries = et { $count } de plus
-import-duplicate = Une entrée précédente a la même adresse, le même nom d’utilisateur, le même numéro de série ou la même clé secrète.
+import-duplicate = Une entrée précédente a le même numéro de série ou la même clé secrète.
+import-listed-before = « { $value } » figure déjà dans la liste ({ $place }).
 import-address-reserved = L’adresse est réservée pour un ancien compte. Libérez-la d’abord.
 import-name-taken = Le nom d’utilisateur est déjà pris.
 import-not-xml = Le XML est mal formé ou contient une déclaration de type de document (ligne { $line }).
@@ -2252,8 +2256,6 @@ import-more-problems = Autres problèmes : { $count }
 ## Admin console
 
 admin-title = Administration
-admin-overview = Vue d’ensemble
-admin-audit = Journal d’audit
 admin-no-access = Vous n’avez pas accès à cette page
     .text = Elle exige un rôle d’administration qui y donne accès. Un administrateur peut en attribuer un.
 admin-key-needed = Votre rôle exige une clé de sécurité confirmée
@@ -2275,7 +2277,10 @@ admin-grant-role = Attribuer un rôle
 admin-reason-disabled = Le compte est désactivé.
 
 admin-invited = Une invitation a été envoyée à { $address }.
-admin-invitation-report = Personnes invitées : { $invited }. Déjà invitées : { $already_invited }. Ayant déjà un compte : { $have_account }. Inactives ou sans adresse : { $skipped }.
+admin-invitation-report = Personnes invitées : { $count }.
+    .already-invited = Déjà invitées : { $count }.
+    .have-account = Ayant déjà un compte : { $count }.
+    .inactive = Inactives ou sans adresse : { $count }.
 
 admin-token-report = Importés : { $imported }. Déjà connus : { $already_known }. Ignorés : { $skipped }.
 
@@ -2286,7 +2291,7 @@ admin-refusal-forbidden = Vous n’avez pas l’autorisation d’effectuer cette
 admin-refusal-key-not-confirmed = Aucune clé de sécurité n’est confirmée pour votre rôle.
 admin-refusal-invalid-token = Le jeton d’administration est manquant, incorrect, expiré ou révoqué.
 admin-refusal-not-with-token = Un jeton d’administration ne peut ni attribuer un rôle, ni confirmer une clé pour un rôle, ni réactiver un compte qui en a un. Utilisez la console ou la ligne de commande.
-admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur votre propre compte. Utilisez vos pages Sécurité et Profil ou adressez-vous à un autre administrateur.
+admin-refusal-own-account = Vous ne pouvez pas effectuer cette action ici sur votre propre compte. Utilisez vos pages « Sécurité » et « Profil » ou adressez-vous à un autre administrateur.
 admin-refusal-no-account = Ce compte n’existe pas.
 admin-refusal-ambiguous = Plusieurs comptes ont ou ont eu cette adresse. Utilisez un nom d’utilisateur ou un ID.
 admin-refusal-former-address = Aucun compte n’a cette adresse actuellement. Pour modifier le compte qui l’avait, utilisez son nom d’utilisateur ou son adresse actuelle.
@@ -2347,21 +2352,21 @@ application-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.ex
 application-expects-paths = Ce champ accepte jusqu’à 20 règles.
 application-expects-path-rule = La règle pour { $path } exige un préfixe littéral tel que /admin, des méthodes en majuscules, et soit public, soit des valeurs valides pour who, level et fresh.
 application-expects-path-order = Une règle précédente prend des requêtes à la règle pour { $path }. Placez les chemins précis en premier.
-application-expects-path-below-root = Une règle pour / remplacerait les réglages de l’application elle-même. Elle ne peut être que publique, après les chemins qui restent protégés.
+application-expects-path-below-root = Une règle pour / remplacerait les paramètres de l’application elle-même. Elle ne peut être que publique, après les chemins qui restent protégés.
 application-expects-public = Ce champ ne peut pas être modifié. Ajoutez plutôt une autre application.
 application-expects-scopes = Ce champ accepte profile, email, groups et offline_access.
 application-expects-refresh-lifetime = Ce champ accepte une durée de 1h à 365d, par exemple 90d.
-application-expects-other-connection = Ce champ relève d’un autre type de connexion. Une application a soit des hôtes, soit des URI de redirection.
+application-expects-other-connection = Ce champ relève d’un autre type d’intégration. Une application a soit des hôtes, soit des URI de redirection.
 application-host-outside-cookie-domains = L’hôte { $host } n’est pas couvert par gate.cookie_domains. Ajoutez son domaine à ce paramètre.
 application-host-of-portal = L’hôte { $host } est celui de Postern lui-même.
 application-host-in-rules-file = L’hôte { $host } est couvert par gate.rules_file. Un hôte figure soit dans ce fichier, soit dans une application enregistrée.
 application-host-taken = L’hôte { $host } appartient à l’application { $name }.
-application-warning-host = Il n’admet personne tant que ce problème n’est pas résolu.
-application-warning-strangers = Tous les comptes sont admis, et n’importe qui peut en créer un (sign_up).
-application-warning-nobody = Personne n’est admis.
-application-warning-level-3 = Toute personne dont sign_up admet l’adresse peut créer un compte et ajouter une clé. Pour le niveau 3, n’admettez que des groupes.
+application-warning-host = Personne n’y est autorisé tant que ce problème n’est pas résolu.
+application-warning-strangers = Tous les comptes sont autorisés, et n’importe qui peut en créer un (sign_up).
+application-warning-nobody = Personne n’est autorisé.
+application-warning-level-3 = Toute personne dont sign_up autorise l’adresse peut créer un compte et ajouter une clé. Pour le niveau 3, n’autorisez que des groupes.
 application-warning-http = Les URI de redirection peuvent utiliser http sur un réseau privé, où les codes circulent en clair (allow_http).
-application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’admet donc personne.
+application-warning-unknown-group = Le groupe { $group } n’existe pas, et n’autorise donc personne.
 application-warning-previous-secret = L’ancien secret fonctionne encore. Supprimez-le dès que l’application utilise le nouveau.
 application-warning-opened-path = Une règle précédente rend { $path } public pour certaines méthodes. Placez les chemins précis en premier.
 admin-applications = Applications
@@ -2372,14 +2377,14 @@ admin-refusal-application-name = Une autre application porte ce nom.
 admin-refusal-gate-needs-https = Une application derrière un proxy exige un public_origin en https, à cause du cookie. Pour le développement, voir « postern dev-cert ».
 admin-refusal-no-secret = Cette application n’a pas de secret.
 admin-refusal-previous-secret = L’application a deux secrets. Supprimez d’abord l’ancien.
-admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Voici ses réglages actuels.
+admin-refusal-application-changed = Rien n’a été enregistré, car l’application a été modifiée depuis l’ouverture de cette page. Voici ses paramètres actuels.
 admin-refusal-changed-since-preview = Rien n’a été enregistré, car le résultat serait différent de celui qui était affiché. Vérifiez-le à nouveau.
 admin-refusal-no-previous-secret = L’application n’a pas d’ancien secret.
 admin-refusal-no-group = Le groupe { $name } n’existe pas. Vérifiez le nom, ou créez d’abord le groupe.
 admin-refusal-no-group-chosen = Choisissez un groupe.
 admin-refusal-group-deleted = Ce groupe n’existe plus.
 admin-refusal-group-name = Le groupe { $name } existe déjà.
-admin-refusal-group-in-use = Des applications admettent ce groupe : { $applications }. Modifiez-les d’abord.
+admin-refusal-group-in-use = Des applications autorisent ce groupe : { $applications }. Modifiez-les d’abord.
 admin-refusal-group-in-file = Un fichier de configuration mentionne le groupe { $name }. Modifiez d’abord le fichier.
 admin-refusal-too-many-groups = Il ne peut pas y avoir plus de { $count } groupes.
 admin-refusal-too-many-applications = Vous pouvez enregistrer au plus { $count } applications.
@@ -2404,6 +2409,13 @@ console-search = Rechercher
 console-remove-filter = { $name } : retirer ce filtre
 console-first-page = Première page
 console-next = Suivant
+console-range = { $first } à { $last } sur { $total }
+console-names-and-others =
+    { $count ->
+        [0] { $names }
+        [one] { $names } et { $number } autre
+       *[other] { $names } et { $number } autres
+    }
 console-more = Plus
 console-actions = Actions
 console-name = Nom
@@ -2414,24 +2426,48 @@ console-never = Jamais
 console-copy = Copier : { $name }
 console-copied = Copié
 console-not-copied = Non copié. Sélectionnez le texte.
-console-level-email = E-mail
+console-level-email = Code par e-mail
 console-level-second-factor = Second facteur
 console-level-passkey = Clé d’accès
+console-email = E-mail
+console-email-address = Adresse e-mail
+console-person = Personne
+console-group = Groupe
+console-app = Application
+console-status = Statut
+console-level = Niveau
+console-required-level = Niveau requis
+console-strongest-method = Méthode la plus forte
+console-who = Qui
+console-access = Accès
+console-type = Type
+console-description = Description
+console-details = Détails
+console-activity = Activité
+console-all = Tout
+console-export = Exporter
+console-delete = Supprimer
+console-check = Vérifier
+console-back-to = Retour à { $name }
+console-search-people = Nom ou e-mail
+console-open-audit-log = Ouvrir dans le journal d’audit
+console-check-mail-server = Vérifier le serveur de messagerie
+console-needs-email-code = Code par e-mail requis d’abord
+console-needs-second-factor = Second facteur requis
+console-needs-passkey = Clé d’accès requise
+console-action-on = { $action } : { $name }
 
 ## Console: overview
 
-console-overview-add-application = Ajouter une application
-console-overview-show-people = Voir les personnes
+console-overview-show-people = Afficher les personnes
 console-to-overview = Aller à la vue d’ensemble
 console-cannot-show = Cette page ne peut pas être affichée
 console-finish-setting-up = Terminer la configuration
 console-steps-done = { $done } sur { $total }
 console-step-test-email = Envoyer un e-mail de test
-console-step-application = Ajouter une première application
-console-step-invite = Inviter des personnes
+console-step-application = Ajouter une application
 console-step-administrator = Nommer un second administrateur
 console-step-backups = Planifier les sauvegardes
-    .hint = Pour planifier les sauvegardes, définissez backup.dir dans la configuration et redémarrez Postern.
 console-hide-checklist = Masquer la liste des étapes
 console-checklist-hidden = La liste des étapes est masquée pour tous les administrateurs.
 console-percent = { $percent } %
@@ -2469,9 +2505,9 @@ console-daily-sign-ins = Connexions par jour
 console-last-days = { $count } derniers jours
 console-no-sign-ins = Personne ne s’est connecté pendant cette période
 console-series-signed-in = Réussies
-console-series-failed = Échouées
-console-show-table = Voir le tableau
-console-show-chart = Voir le graphique
+console-series-failed = Échecs
+console-show-table = Afficher le tableau
+console-show-chart = Afficher le graphique
 console-day-utc = Jour (UTC)
 console-chart-summary = Diagramme en barres par jour. Au total : { $sign_ins }, { $failures }.
 console-enrolment = Méthodes de connexion
@@ -2480,36 +2516,29 @@ console-enrolment = Méthodes de connexion
             [one] La plus forte, pour { $number } personne active
            *[other] La plus forte, pour { $number } personnes actives
         }
-    .nobody = Aucune personne active pour l’instant
+    .nobody = Aucune personne active pour le moment
     .passkey = Résiste à l’hameçonnage
     .second-factor = Application ou jeton matériel
-    .email = Aucun second facteur
+    .email = Sans second facteur
 console-health = État
 console-health-up = Fonctionne
-console-health-down = En panne
-console-health-on-day = le { $day }
+console-health-store-down = Ne répond pas
+console-health-mail-down = Les e-mails ne peuvent pas être envoyés
 console-health-storage = Stockage
 console-health-email = E-mail
-    .sent = Envoyé { $when }
     .none = Aucun depuis 24 heures
 console-health-audit-log = { $percent } % de sa limite
 console-health-backups = Sauvegarde
-    .made = Faite { $when }
-    .none = Aucune pour l’instant
+    .made-ago = Effectuée { $ago }
+    .made-on = Effectuée le { $day }
+    .none = Aucune pour le moment
     .unscheduled = Non planifiée
 console-attention = À traiter
     .none = Rien à signaler
-console-some-people =
-    { $count ->
-        [0] { $names }
-        [one] { $names } et { $number } autre
-       *[other] { $names } et { $number } autres
-    }
 console-problem-store = Le stockage est en panne
     .text = Il est peut-être plein ou en lecture seule. Le journal du serveur indique la cause.
 console-problem-mail = Le serveur de messagerie est en panne
     .text = Les codes de connexion et les invitations ne partent pas.
-    .action = Vérifier le serveur de messagerie
 console-problem-rejected =
     { $count ->
         [one] Une invitation a été rejetée
@@ -2524,7 +2553,7 @@ console-problem-not-enrolled =
     }
     .action = Envoyer un rappel
 console-problem-administrator = Il n’y a qu’un administrateur
-    .text = Si sa clé d’accès est perdue, il ne reste que la ligne de commande.
+    .text = Si sa clé est perdue, il ne reste que la ligne de commande.
     .choose = En choisir un autre
     .unconfirmed = Le rôle de { $name } exige une clé confirmée.
     .confirm = Confirmer une clé
@@ -2539,18 +2568,13 @@ console-problem-audit-log = Le journal d’audit est presque plein
 
 ## Console: people
 
-console-people-search = Nom ou e-mail
-console-people-export = Exporter
-console-people-all = Tous
-console-people-status = Statut
+console-people-status =
     .active = Actif
     .invited = Invité
     .disabled = Désactivé
     .not-enrolled = Sans second facteur
     .has-role = A un rôle
     .rejected = Invitation rejetée
-console-people-group = Groupe
-console-people-level = Niveau
 console-people-in-group = Groupe : { $name }
 console-people-at-level = Niveau : { $name }
 console-people-sort = Trier par nom
@@ -2559,19 +2583,17 @@ console-people-sort = Trier par nom
     .level = Trier par niveau
     .last-sign-in = Trier par dernière connexion
     .newest = Plus récents d’abord
-console-people-email = E-mail
-console-people-level-or-invitation = Niveau ou invitation
 console-people-last-sign-in = Dernière connexion
 console-people-valid-until = Valable jusqu’au { $day }
 console-people-expired-on = Expirée le { $day }
 console-people-invitation-revoked = Révoquée
 console-people-total =
     { $count ->
-        [one] { $count } personne
-       *[other] { $count } personnes
+        [one] { $number } personne
+       *[other] { $number } personnes
     }
 console-people-range = { $first } à { $last } sur { $count } personnes
-console-people-none = Personne pour le moment
+console-people-none = Aucune personne pour le moment
     .text = Les personnes apparaissent ici dès leur invitation.
 console-people-no-match = Aucun résultat
     .button = Afficher tout le monde
@@ -2593,7 +2615,7 @@ console-bulk-add-group = Ajouter à un groupe
             [one] Ajouter { $count } personne à un groupe ?
            *[other] Ajouter { $count } personnes à un groupe ?
         }
-    .text = Les membres ont accès aux applications qui admettent ce groupe.
+    .text = Les membres ont accès aux applications qui autorisent ce groupe.
     .summary =
         { $count ->
             [one] { $count } personne a été ajoutée à { $group }.
@@ -2618,20 +2640,20 @@ console-bulk-remove-group = Retirer d’un groupe
            *[other] { $count } personnes ont été retirées de { $group }.
         }
     .result = Retrait effectué
-console-bulk-resend = Renvoyer l’invitation
+console-bulk-resend =
     .question =
         { $count ->
             [one] Renvoyer l’invitation à { $count } personne ?
            *[other] Renvoyer l’invitation à { $count } personnes ?
         }
-    .text = Le nouveau lien est valable 7 jours. Les liens précédents cessent de fonctionner.
+    .text = Le nouveau lien est valable { $days } jours. Les liens précédents cessent de fonctionner.
     .summary =
         { $count ->
             [one] Une invitation est en cours d’envoi à { $count } personne.
            *[other] Une invitation est en cours d’envoi à { $count } personnes.
         }
     .result = Invitation en cours d’envoi
-console-bulk-revoke = Révoquer l’invitation
+console-bulk-revoke =
     .question =
         { $count ->
             [one] Révoquer l’invitation de { $count } personne ?
@@ -2644,7 +2666,7 @@ console-bulk-revoke = Révoquer l’invitation
            *[other] Les invitations de { $count } personnes ont été révoquées.
         }
     .result = Révoquée
-console-bulk-remind = Envoyer un rappel
+console-bulk-remind =
     .question =
         { $count ->
             [one] Rappeler à { $count } personne d’ajouter un second facteur ?
@@ -2657,7 +2679,7 @@ console-bulk-remind = Envoyer un rappel
            *[other] Un rappel est en cours d’envoi à { $count } personnes.
         }
     .result = Rappel en cours d’envoi
-console-bulk-disable = Désactiver
+console-bulk-disable =
     .question =
         { $count ->
             [one] Désactiver { $count } personne ?
@@ -2675,8 +2697,8 @@ console-bulk-no-groups = Créez d’abord un groupe
 console-bulk-affected = Personnes concernées
 console-bulk-skipped =
     { $count ->
-        [one] { $count } personne ignorée
-       *[other] { $count } personnes ignorées
+        [one] { $number } personne ignorée
+       *[other] { $number } personnes ignorées
     }
     .already-member = Déjà dans le groupe.
     .not-member = N’est pas dans le groupe.
@@ -2695,13 +2717,11 @@ console-bulk-back = Retour aux personnes
 console-bulk-continue = Continuer avec les autres
 console-invite = Inviter
     .button = Envoyer l’invitation
-console-invite-again = Inviter à nouveau
-console-invite-address = Adresse e-mail
 console-invite-name = Nom (facultatif)
 console-invite-user-name = Nom d’utilisateur (facultatif)
     .hint = Il ne peut plus être modifié après la première connexion. Par défaut, il est tiré de l’adresse e-mail.
 console-invite-language = Langue de l’e-mail
-console-invite-many = Beaucoup de monde ?
+console-invite-many = Beaucoup de personnes ?
     .text = Invitez en une fois toutes les personnes d’un fichier. Un aperçu s’affiche d’abord.
 console-release = Libérer une adresse réservée
     .question = L’adresse a appartenu à quelqu’un d’autre ?
@@ -2712,45 +2732,45 @@ console-import = Importer un CSV
     .preview = Aperçu
     .question =
         { $count ->
-            [one] Inviter { $count } personne ?
-           *[other] Inviter { $count } personnes ?
+            [one] Inviter { $number } personne ?
+           *[other] Inviter { $number } personnes ?
         }
     .lede = Rien n’a encore été enregistré ni envoyé.
     .send =
         { $count ->
-            [one] Envoyer { $count } invitation
-           *[other] Envoyer { $count } invitations
+            [one] Envoyer { $number } invitation
+           *[other] Envoyer { $number } invitations
         }
 console-import-file = Fichier CSV
-    .hint = Jusqu’à 10 000 personnes, enregistré en UTF-8.
+    .hint = Jusqu’à { $count } personnes. Le fichier doit être en UTF-8.
 console-import-groups = Groupes pour toutes les personnes du fichier
 console-import-format = Format du fichier
     .columns = La première ligne nomme les colonnes : « email » et, au besoin, « name » et « language ».
     .all-columns = La première ligne nomme les colonnes : « email » et, au besoin, « name », « groups », « username » et « language ».
     .exports = Les exports de Google Workspace et de Microsoft Entra fonctionnent tels quels.
-console-import-nobody = Personne à inviter
+console-import-nobody = Aucune personne à inviter
     .button = Choisir un autre fichier
 console-import-counts = Nouvelles : { $new }. Déjà invitées : { $again }.
 console-import-new = Nouveau
 console-import-again = Déjà invité
+console-import-external = Hors des domaines de votre organisation. Vérifiez l’orthographe : { $addresses }
 console-import-new-groups = Groupes qui seront créés
 console-import-removed-groups = Groupes retirés aux personnes déjà invitées
 console-import-ignored-columns = Colonnes ignorées
 console-import-already-invited =
     { $count ->
-        [one] { $count } personne a déjà cette invitation.
-       *[other] { $count } personnes ont déjà cette invitation.
+        [one] { $number } personne a déjà cette invitation.
+       *[other] { $number } personnes ont déjà cette invitation.
     }
+console-people-level-or-invitation = Niveau ou invitation
+console-people-add-administrator = Pour ajouter un administrateur, ouvrez la page d’une personne et choisissez « Plus », puis « Attribuer un rôle ». Si elle n’est pas dans la liste, invitez-la d’abord.
+console-invite-person = Inviter une personne
 
 ## Console: a person
 
-console-person = Personne
-console-person-state = Actif
-    .invited = Invité
-    .disabled = Désactivé
 console-person-never-signed-in = Aucune connexion
 console-person-last-active = Dernière activité : { $time }
-console-person-details = Détails
+console-person-details =
     .created = Création
     .inviter = Invitation de
     .former-addresses = Anciennes adresses
@@ -2774,20 +2794,19 @@ console-person-method = clé d’accès
     .email = code par e-mail
     .recovery-link = lien de récupération
     .invitation = invitation
-console-person-check-mail = Vérifier le serveur de messagerie
 console-reason-disabled = Le compte est désactivé.
 console-reason-invited = L’invitation est valable jusqu’au { $time }.
 console-reason-invitation-expired = L’invitation a expiré.
 console-reason-invitation-revoked = L’invitation a été révoquée.
 console-reason-waits = Après des tentatives infructueuses, la méthode « { $method } » est bloquée jusqu’au { $time }.
-console-reason-locked = Après 50 tentatives infructueuses, la méthode « { $method } » est bloquée.
+console-reason-locked = Après { $count } tentatives infructueuses, la méthode « { $method } » est bloquée.
 console-reason-recovery-link-needed = Plus aucun second facteur ne fonctionne : il faut un lien de récupération.
 console-reason-recovery-link-issued = Un lien de récupération est valable jusqu’au { $time }.
-console-reason-suspended = Des méthodes sont suspendues après un signalement. La personne les examine sur sa page Sécurité.
+console-reason-suspended = Des méthodes sont suspendues après le signalement « Ce n’était pas moi ». La personne les examine sur sa page « Sécurité ».
 console-reason-unsupported = Cette installation ne prend plus en charge « { $method } ».
 console-reason-damaged = Les données de « { $method } » sont endommagées. Supprimez cette méthode.
 console-reason-other-host = « { $method } » ne fonctionne que sur l’ancien hôte du portail, { $host }.
-console-reason-cloned = Une clé de sécurité a été refusée, car il en existe peut-être une copie. Remplacez-la.
+console-reason-cloned = Une clé a été refusée, car il en existe peut-être une copie. Remplacez-la.
 console-reason-approved-key = Les applications qui exigent une clé d’accès restent fermées jusqu’à l’ajout et l’approbation d’une nouvelle clé.
 console-reason-role-key = Son rôle ne fonctionnera qu’avec une clé confirmée.
 console-reason-address-not-verified = Un administrateur a saisi cette adresse. Aucune application ne s’ouvre avant la saisie d’un code envoyé à celle-ci.
@@ -2805,7 +2824,7 @@ console-reason-email-delayed = Le dernier e-mail destiné à cette adresse n’a
 console-reason-email-expired = Le dernier e-mail destiné à cette adresse n’a pas pu être envoyé à temps.
 console-reason-store = Les connexions peuvent échouer pour tout le monde, car le stockage a un problème : { $problem }
 console-person-methods = Méthodes de connexion
-    .none = Aucun second facteur
+    .none = Sans second facteur
 console-person-assign-token = Attribuer un jeton matériel
 console-person-token = Jeton matériel { $serial }
     .waiting = Attribué, mais pas encore confirmé par la personne
@@ -2819,37 +2838,30 @@ console-person-factor = Ajout le { $time }
     .not-confirmed = Non confirmée pour le rôle
 console-person-applications = Peut en ouvrir { $allowed } sur { $total }
     .none = Aucune application pour le moment
-    .name = Application
-    .level = Niveau requis
-    .access = Accès
 console-person-allowed = Autorisé
     .public = Accès public
     .everyone = Autorisé pour tous les comptes
     .through = Autorisé via { $group }
     .address = Autorisé par l’adresse e-mail
     .domain = Autorisé via le domaine { $domain }
-console-person-refused = Ne fait pas partie des personnes admises
+console-person-refused = Non autorisé
     .group = Pas dans { $group }
     .groups = Pas dans { $groups } ni dans { $last }
     .no-rule = Aucune règle ne couvre l’URL
     .disabled = Compte désactivé
-console-person-needs = Second facteur nécessaire
-    .passkey = Clé d’accès nécessaire
-    .email = Code par e-mail d’abord nécessaire
-    .factor-from = Second facteur nécessaire dès le { $day }
-    .passkey-from = Clé d’accès nécessaire dès le { $day }
+console-person-needs =
+    .factor-from = Second facteur requis à partir du { $day }
+    .passkey-from = Clé d’accès requise à partir du { $day }
 console-person-check-url = Vérifier une URL
     .hint = Derrière un proxy inverse, un chemin peut avoir sa propre règle.
-    .button = Vérifier
 console-person-devices = Appareils
     .none = Aucun appareil connecté
 console-person-programs = Accès des programmes
     .api-token = Jeton d’API « { $name } »
     .app-passwords = Mots de passe d’application : { $count }
-console-person-activity = Activité
+console-person-activity =
     .recent = Activité récente
     .none = Aucune activité pour le moment
-    .audit-log = Ouvrir dans le journal d’audit
     .hint = Ceci est le journal d’activité de la personne. Les applications ouvertes et les changements de groupes figurent dans le journal d’audit.
 console-person-unlock = Débloquer
     .done = Les tentatives infructueuses de { $name } ont été remises à zéro.
@@ -2876,7 +2888,7 @@ console-person-reset-factors = Supprimer toutes les méthodes
     .question = Supprimer toutes les méthodes de connexion de { $name } ?
     .methods = Seront supprimés : { $methods }.
     .done = Toutes les méthodes de connexion de { $name } ont été supprimées.
-console-person-access-ends = Toutes les sessions sont fermées et tous les mots de passe d’application sont annulés.
+console-person-access-ends = Toutes les sessions sont fermées et tous les mots de passe d’application sont révoqués.
 console-person-sign-out = Déconnecter
     .question = Déconnecter { $name } de { $device } ?
     .text = L’appareil a été utilisé en dernier depuis { $network }. Sa session est fermée et il n’est plus de confiance.
@@ -2911,18 +2923,17 @@ console-person-loses-api-tokens = { $count ->
            *[other] Ses { $count } jetons d’API sont révoqués.
         }
 console-person-loses-issued = Les invitations en attente et les liens de récupération que la personne a émis cessent de fonctionner.
-console-person-and-more = { $names } et { $count } de plus
 console-person-recovery = Créer un lien de récupération
     .question = Créer un lien de récupération pour { $name } ?
     .warning = Vérifiez d’abord qui fait la demande, par exemple en visioconférence.
-    .text = Avec le lien et un code par e-mail, { $name } peut se connecter une fois et ajouter une nouvelle méthode. Ses autres sessions et ses mots de passe d’application sont alors annulés.
+    .text = Avec le lien et un code par e-mail, { $name } peut se connecter une fois et ajouter une nouvelle méthode. Ses autres sessions sont alors fermées et ses mots de passe d’application révoqués.
     .lost = Méthodes perdues à supprimer
     .lost-hint = Elles cessent aussitôt de fonctionner, tout comme les sessions qui les ont utilisées.
 console-person-recovery-link = Lien de récupération
     .title = Transmettez ce lien à { $name }
-    .text = Il ne sert qu’une fois, reste valable 24 heures et ne sera plus affiché. Ne l’envoyez pas à la messagerie du compte.
+    .text = Il ne sert qu’une fois, reste valable { $hours } heures et ne sera plus affiché. Ne l’envoyez pas à la messagerie du compte.
     .removed = Méthodes supprimées : { $methods }.
-    .back = Retour à { $name }
+    .kept = Aucune méthode n’a été supprimée. Le compte a toujours : { $methods }. Si l’une a été perdue, supprimez-la sur la page de la personne, pour que nul autre ne puisse l’utiliser.
 console-person-edit = Modifier les détails
 console-person-set-name = Modifier le nom
     .hint = Sans nom, le nom d’utilisateur est affiché.
@@ -2930,10 +2941,12 @@ console-person-set-name = Modifier le nom
     .removed = Le nom a été supprimé.
 console-person-set-address = Modifier l’adresse e-mail
     .label = Nouvelle adresse e-mail
-    .hint = Cela déconnecte { $name } partout et annule ses mots de passe d’application. Aucune application ne s’ouvre avant la saisie d’un code envoyé à la nouvelle adresse.
+    .hint = Cela déconnecte { $name } partout et révoque ses mots de passe d’application. Aucune application ne s’ouvre avant la saisie d’un code envoyé à la nouvelle adresse.
     .invited = Une invitation encore valable est envoyée à la nouvelle adresse, et son ancien lien cesse de fonctionner.
     .done = L’adresse de { $name } est maintenant { $address }.
 console-person-set-groups = Modifier les groupes
+    .join = Ajouter à
+    .leave = Retirer de
     .link = Modifier
     .hint = Les groupes déterminent les applications que la personne peut ouvrir.
     .unchanged = Les groupes de { $name } sont inchangés.
@@ -2942,7 +2955,7 @@ console-person-set-groups = Modifier les groupes
     .both = { $name } fait maintenant partie de { $joined }, et ne fait plus partie de { $left }.
 console-person-role = Rôle
     .none = Aucun
-    .help-desk = Invite, débloque, dépanne et désactive les personnes sans rôle.
+    .help-desk = Invite, débloque et désactive les personnes sans rôle, et rétablit leur accès.
     .auditor = Lit tout, y compris le journal d’audit, et ne modifie rien.
     .administrator = Peut tout faire, y compris attribuer des rôles.
 console-person-grant-role = Attribuer un rôle
@@ -2958,13 +2971,13 @@ console-person-revoke-role = Révoquer le rôle
 console-person-approve-key = Approuver une clé
     .text = Une clé approuvée ouvre les applications qui exigent une clé d’accès.
     .with-role = Une clé approuvée ouvre les applications qui exigent une clé d’accès. Elle est aussi confirmée pour le rôle de la personne.
-    .hint = Demandez à { $name } de vous la lire. Sa page Sécurité l’affiche dès que la clé a été ajoutée ou vérifiée.
+    .hint = Demandez à { $name } de vous la lire. Sa page « Sécurité » l’affiche dès que la clé a été ajoutée ou vérifiée.
     .done = La clé de { $name } a été approuvée.
 
 ## Console: email and settings
 
 console-last-email = Dernier e-mail
-console-email-none = Aucun enregistré pour cette adresse.
+console-email-none = Aucun e-mail enregistré pour cette adresse.
 console-email-send-test = Envoyer un test
 console-email-sent-ago = Envoyé { $ago }
 console-email-sent-on = Envoyé le { $day }
@@ -2981,23 +2994,18 @@ console-email-kind = Notification
     .api-key = Clé d’API
     .test = E-mail de test
 console-test-email-send = Envoyer un e-mail de test
-console-test-email-to = Destinataire
-console-test-email-sent = Le serveur de messagerie a accepté un e-mail de test pour { $address }. S’il n’arrive pas, vérifiez les courriers indésirables et le journal du serveur.
+console-test-email-sent = Le serveur de messagerie a accepté un e-mail de test pour { $address }. S’il n’arrive pas, vérifiez le dossier des indésirables et le journal du serveur.
 console-test-email-in-outbox = L’e-mail de test se trouve dans la boîte d’envoi de la démo.
 console-settings-intro = Pour changer un paramètre, modifiez le fichier de configuration ou sa variable d’environnement, puis redémarrez Postern.
 console-settings-not-set = Non défini
 console-settings-yes = Oui
 console-settings-no = Non
-console-settings-working = Fonctionne
 console-settings-mail-server = Serveur de messagerie
-console-settings-mail-state = Aucun envoi ces dernières 24 heures
-    .failing = Les e-mails ne peuvent pas être envoyés
-    .demo = Aucun : la démo affiche les e-mails dans sa boîte d’envoi
+console-settings-demo-mail = Aucun : la démo affiche les e-mails dans sa boîte d’envoi
 console-settings-last-sent = Dernier envoi
 console-settings-last-test = Test réussi
-console-settings-store = Stockage
-    .down = Ne répond pas
-    .embedded = Stockage intégré
+console-settings-no-backups = Aucune sauvegarde n’est planifiée. Pour en planifier, indiquez dans backup.dir, dans la configuration, un répertoire où Postern peut écrire, puis redémarrez Postern.
+console-settings-embedded-store = Stockage intégré
 console-settings-portal = Portail
     .name = Nom
     .origin = Adresse
@@ -3028,8 +3036,8 @@ console-settings-history = Conservation
     .bytes = { $count } octets
     .mebibytes = { $count } Mio
 console-settings-features = Fonctions facultatives
-    .walkthrough = Visite guidée
-    .vault = Coffre-fort
+    .walkthrough = Découverte
+    .vault = Coffre
     .quorum = Quorum
     .clients = API MFA
     .off = Désactivé
@@ -3041,34 +3049,22 @@ console-settings-features = Fonctions facultatives
 console-no-groups = Aucun groupe pour le moment
 console-search-groups = Rechercher un groupe
 console-choose-from-groups = { $count ->
-    [one] Afficher { $count } autre groupe
-   *[other] Choisir parmi { $count } groupes
+    [one] Afficher { $number } autre groupe
+   *[other] Choisir parmi { $number } groupes
     }
-console-picker-search = Rechercher par nom ou e-mail
 console-picker-nobody = Personne ne correspond à cette recherche.
 console-picker-first = { $shown } sur { $total }. Lancez une recherche pour trouver les autres.
-console-picker-invited = Invitation envoyée
-console-picker-disabled = Compte désactivé
-console-picker-has-role = A un rôle
-console-group = Groupe
 console-groups-intro = Réunissez des personnes dans un groupe, puis donnez à ce groupe l’accès à des applications.
 console-no-matching-groups = Aucun groupe ne correspond à cette recherche.
-console-group-count = { $count ->
-        [one] { $count } groupe
-       *[other] { $count } groupes
-    }
-console-group-description = Description
+console-group-description =
     .optional = Description (facultatif)
 console-group-members = Membres
 console-group-member-count = { $count ->
-        [one] { $count } membre
-       *[other] { $count } membres
+        [one] { $number } membre
+       *[other] { $number } membres
     }
-console-group-member-email = E-mail
-console-group-member-status = État
-console-group-member-active = Compte actif
 console-group-no-members = Ce groupe n’a aucun membre.
-console-group-in-people = Afficher dans Personnes
+console-group-in-people = Afficher dans « Personnes »
 console-group-no-applications = Aucune application
 console-group-opens = Applications accessibles
 console-group-opens-nothing = Aucune application ne mentionne ce groupe. L’accès se règle sur la page de chaque application.
@@ -3078,7 +3074,6 @@ console-group-already-member = Membre
 console-group-continue = Continuer
 console-group-remove = Retirer
     .described = Retirer { $name } du groupe
-console-new-group = Nouveau groupe
 console-create-group = Créer le groupe
 console-group-created = Le groupe { $name } a été créé.
 console-group-name-hint = Jusqu’à 32 lettres de a à z, chiffres, points, tirets et tirets bas. Sans espaces.
@@ -3087,44 +3082,39 @@ console-group-rename-warning = Les applications voient ce nom. Si vous le change
 console-group-in-file = Un fichier de configuration mentionne ce groupe. Pour le renommer ou le supprimer, modifiez d’abord le fichier.
 console-group-saved = Le groupe { $name } a été enregistré.
 console-group-renamed = Le groupe { $old } a été renommé en { $name }.
-console-group-delete = Supprimer
 console-delete-group = Supprimer le groupe
     .question = Supprimer le groupe { $name } ?
     .impossible = Le groupe { $name } ne peut pas encore être supprimé
     .unused = Il n’a aucun membre et aucune application ne le mentionne.
     .members = { $count ->
-        [one] { $count } personne perd ce groupe :
-       *[other] { $count } personnes perdent ce groupe :
+        [one] { $number } personne perd ce groupe :
+       *[other] { $number } personnes perdent ce groupe :
     }
     .effect = Ses membres gardent l’accès aux mêmes applications, mais perdent les droits qu’une application accorde d’après le nom du groupe. Cette action est irréversible.
 console-group-more-members = { $count ->
-        [one] et { $count } autre
-       *[other] et { $count } autres
+        [one] et { $number } autre
+       *[other] et { $number } autres
     }
-console-group-in-use = Ces applications admettent le groupe. Retirez-le d’abord de leurs règles.
+console-group-in-use = Ces applications autorisent le groupe. Retirez-le d’abord de leurs règles.
 console-group-back = Retour au groupe
 console-group-deleted = Le groupe { $name } a été supprimé.
 
 ## Console: applications
 
-console-app = Application
 console-app-openid = OpenID Connect
     .hint = L’application a un paramètre pour l’authentification unique, OIDC ou OAuth.
 console-app-proxy = Proxy inverse
     .hint = nginx, Caddy, Traefik ou HAProxy vérifie chaque requête. L’application reste inchangée.
-    .not-ready = Il faut une public_origin en https et le domaine de l’application dans gate.cookie_domains. Modifiez ces paramètres, puis redémarrez Postern.
+    .not-ready = Il faut un public_origin en https et le domaine de l’application dans gate.cookie_domains. Modifiez ces paramètres, puis redémarrez Postern.
 console-app-source =
     .config-file = Fichier de configuration
     .rules-file = Fichier de règles
     .demo = Démo
 console-app-none = Aucune application
     .text = Les applications utilisent OpenID Connect ou se trouvent derrière un proxy inverse.
-console-app-search = Rechercher un nom ou une adresse
-console-app-search-people = Rechercher des personnes
+console-app-search = Rechercher par nom ou adresse
 console-app-no-match = Aucun résultat
-console-app-range = { $first } à { $last } sur { $total }
 console-app-filter =
-    .all = Toutes
     .warnings = Avec avertissements
 console-app-warnings =
     { $count ->
@@ -3133,18 +3123,12 @@ console-app-warnings =
     }
 console-app-column =
     .address = Adresse
-    .who = Qui
-    .level = Niveau
-    .email = E-mail
-    .reaches = Meilleure méthode
-    .access = Accès
 console-app-last-request = Dernière requête
-    .label = Dernière requête :
+    .at = Dernière requête : { $time }
 console-app-no-request = Aucune requête
 console-app-no-recent-request = Aucune requête récente
 console-app-connected = Connectée
-console-app-connection = Connexion
-console-app-activity = Activité
+console-app-connection = Intégration
 console-app-open = Ouvrir
 console-app-edit = Modifier les paramètres
 console-app-add = Ajouter une application
@@ -3153,29 +3137,29 @@ console-app-added-proxy = { $name } a été ajoutée. Elle sera protégée dès 
 console-app-added-openid = { $name } a été ajoutée. Saisissez ces valeurs dans l’application.
 console-app-optional = { $label } (facultatif)
 console-app-name-hint = Il s’affiche lors de la connexion.
-console-app-description = Description
+console-app-description =
     .hint = Affichée sur la tuile de l’application.
 console-app-start-page = Page d’accueil
     .hint = La destination de la tuile. Par défaut, le premier hôte de l’application.
 console-app-hosts = Hôtes
-    .hint = Un par ligne. Un hôte retiré n’admet plus personne.
-console-app-hosts-within = Un par ligne, sans https://, et dans { $domains }.
-console-app-host-removed = { $host } n’admet plus personne.
+    .hint = Un par ligne. Plus personne n’est autorisé sur un hôte retiré.
+console-app-hosts-within = Un par ligne, dans { $domains }.
+console-app-host-removed = Plus personne n’est autorisé sur { $host }.
 console-app-redirect-uris = URI de redirection
-    .hint = Une par ligne, exactement comme l’application l’envoie. Elle l’appelle peut-être URL de rappel.
+    .hint = Une par ligne, exactement comme l’application l’envoie. Elle peut y figurer sous le nom « callback URL ».
 console-app-allow-http = Autoriser http sur un réseau privé
     .hint = Les codes d’autorisation circulent alors sans chiffrement.
-console-app-client-type = Type
+console-app-client-type =
     .confidential = Serveur
     .confidential-hint = Conserve un secret client. Convient à la plupart des applications.
-    .public = Application web ou native
+    .public = Application de navigateur ou native
     .public-hint = N’a pas de secret et utilise PKCE.
 console-app-post-logout-uris = URI de redirection après déconnexion
     .hint = Où l’application peut renvoyer les personnes après la déconnexion, une par ligne.
-console-app-backchannel-uri = URI de déconnexion par canal arrière
+console-app-backchannel-uri = URI de déconnexion back-channel
     .hint = L’application y est avertie quand une session prend fin ou perd son accès.
 console-app-algorithm = Signature des jetons d’identité
-console-app-refresh-lifetime = Durée des jetons d’actualisation
+console-app-refresh-lifetime = Durée de validité des jetons d’actualisation
 console-app-save = Enregistrer les paramètres
 console-app-saved = Les paramètres ont été enregistrés.
 console-app-values = Valeurs pour l’application
@@ -3193,12 +3177,12 @@ console-app-secret = Secret client
 console-app-done = Terminé
 console-app-replace-secret = Remplacer le secret
     .both = Vous obtenez un nouveau secret. L’actuel reste valable, donc aucune connexion n’échoue.
-    .then = Saisissez le nouveau secret dans l’application, puis supprimez ici le précédent.
+    .then = Saisissez le nouveau secret dans l’application, puis supprimez ici l’ancien.
 console-app-replace-secret-question = Remplacer le secret de { $name } ?
-console-app-secret-replaced = { $name } a un nouveau secret. Le précédent reste valable jusqu’à sa suppression.
-console-app-remove-secret = Supprimer le secret précédent
-    .done = Le secret précédent a été supprimé.
-console-app-remove-secret-question = Supprimer le secret précédent de { $name } ?
+console-app-secret-replaced = { $name } a un nouveau secret. L’ancien reste valable jusqu’à sa suppression.
+console-app-remove-secret = Supprimer l’ancien secret
+    .done = L’ancien secret a été supprimé.
+console-app-remove-secret-question = Supprimer l’ancien secret de { $name } ?
 console-app-remove-secret-text = Il cesse aussitôt de fonctionner. Si { $name } l’utilise encore, personne ne pourra s’y connecter avant la saisie du nouveau.
 console-app-portal-address = Adresse de Postern
 console-app-header =
@@ -3206,31 +3190,26 @@ console-app-header =
     .email = En-tête avec l’adresse e-mail de la personne
 console-app-configuration = Configuration à coller
     .hint = Les premières lignes de chaque fichier indiquent où le placer et quoi ajouter pour chaque application.
+console-app-omitted-hosts = Cette configuration ne couvre pas { $hosts }. Adaptez les hôtes de la ligne use_backend avant de l’utiliser.
 console-app-proxy-checks = Avant la mise en service
     .trusted = Ajoutez l’adresse IP du proxy à trusted_proxies.
-    .address = Les fichiers joignent Postern en HTTP simple. Modifiez son adresse si le proxy tourne sur une autre machine ou dans un conteneur.
+    .address = Les fichiers joignent Postern en HTTP non chiffré. Modifiez son adresse si le proxy tourne sur une autre machine ou dans un conteneur.
     .direct = Rendez l’application joignable uniquement par le proxy. Un accès direct permet de se faire passer pour n’importe qui.
     .hosts = Ne la servez que sur ses propres hôtes, sinon les règles d’un autre hôte peuvent l’ouvrir.
 console-app-refusals = Refus récents
     .none = Aucune requête n’a été refusée ces 30 derniers jours.
 console-app-reason =
-    .passkey = Il faut une clé d’accès
-    .second-factor = Il faut un second facteur
-    .not-admitted = Accès non accordé
-    .email-code = Il faut d’abord un code par e-mail
-    .fresh = Il faut une vérification récente
+    .not-admitted = Non autorisé
+    .fresh = Vérification récente requise
     .no-rule = Aucune règle ne couvre la requête
     .ambiguous-path = Le chemin est ambigu
 console-app-events = Derniers événements
-console-app-open-audit-log = Ouvrir dans le journal d’audit
-console-app-nobody = Personne n’est admis
-console-app-path-rules-differ = Les règles de chemin peuvent admettre d’autres personnes.
+console-app-nobody = Personne n’est autorisé
+console-app-path-rules-differ = Les règles de chemin peuvent autoriser d’autres personnes.
 console-app-check = Vérifier l’accès
     .lede = Ce qui se passe si une personne se connecte avec sa méthode la plus forte.
-    .person = Personne
     .url = URL
-    .button = Vérifier
-    .profile = Voir la personne
+    .profile = Afficher la personne
     .invited = L’invitation n’a pas encore été acceptée.
 console-app-check-person = Vérifier l’accès : { $name }
 console-app-can-open = { $name } y a accès.
@@ -3245,13 +3224,14 @@ console-app-delete-question = Supprimer { $name } ?
 console-app-delete-hosts = Votre proxy refusera toute requête vers { $hosts }.
 console-app-delete-people =
     { $count ->
-        [one] { $count } personne perd l’accès
-       *[other] { $count } personnes perdent l’accès
+        [one] { $number } personne perd l’accès
+       *[other] { $number } personnes perdent l’accès
     }
 console-app-deleted = { $name } a été supprimée.
-console-app-invited = Invitation envoyée
 console-app-request-refused = Requête refusée
 console-app-invalid = Vérifiez « { $label } ». { $expectation }
+console-app-expects-uris = Commencez chacune par https:// et saisissez-en jusqu’à 10, sans caractère générique ni fragment. http fonctionne sur localhost ou avec « { $checkbox } ». Une application native peut utiliser son propre schéma.
+console-app-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.example.org ou https://wiki.example.org, sans chemin, port ni caractère générique.
 
 ## Console: who may open an application
 
@@ -3259,13 +3239,17 @@ console-access-who-can-open = Qui y a accès
 console-access-title = Qui a accès à { $name }
 console-access-initial-hint = Vous pourrez ajouter des personnes une à une plus tard.
 console-access-admitted = { $count ->
-    [0] Aucune personne active n’est admise.
-    [one] { $count } personne active est admise.
-   *[other] { $count } personnes actives sont admises.
+    [0] Aucune personne active n’est autorisée.
+    [one] { $number } personne active est autorisée.
+   *[other] { $number } personnes actives sont autorisées.
+    }
+console-access-invited = { $count ->
+    [one] { $number } personne invitée ne sera comptée qu’après sa première connexion.
+   *[other] { $number } personnes invitées ne seront comptées qu’après leur première connexion.
     }
 console-access-everyone = Tous les comptes
 console-access-domain = Tout le domaine { $domain }
-console-access-nobody = Personne
+console-access-nobody = Aucune personne
 console-access-anyone = Tout le monde
     .hint = Public, sans connexion.
 console-access-add-person = Ajouter une personne
@@ -3273,15 +3257,16 @@ console-access-search = Nom, adresse e-mail ou domaine
 console-access-found = Personnes correspondant à « { $search } »
 console-access-whole-domain = Domaine entier
 console-access-chosen = Déjà dans la sélection
-console-access-required-level = Niveau requis
-console-access-level = Niveau
-    .email = Un code par e-mail.
-    .second-factor = Avec une appli ou un jeton.
+console-access-level =
+    .email = Sans second facteur.
+    .second-factor = Avec application ou jeton.
     .passkey = Résiste à l’hameçonnage.
-console-access-can-meet = { $count ->
-    [one] { $count } sur { $total } l’atteint.
-   *[other] { $count } sur { $total } l’atteignent.
+console-access-can-meet =
+    { $count ->
+        [one] { $number } sur { $total } l’atteint.
+       *[other] { $number } sur { $total } l’atteignent.
     }
+console-access-portal-minimum = Le portail lui-même exige un second facteur.
 console-access-fresh = Redemander une vérification
     .never = Pas pendant une session
 console-access-after = Après { $age }
@@ -3290,7 +3275,6 @@ console-access-rules = Règles de chemin
     .hint = La première règle qui correspond s’applique.
 console-access-path = Chemin
     .hint = Par exemple /admin. La règle couvre aussi tout ce qui se trouve en dessous.
-console-access-who = Qui
 console-access-all-paths = Tous les chemins
 console-access-other-paths = Tous les autres chemins
 console-access-no-sign-in = Sans connexion
@@ -3309,15 +3293,14 @@ console-access-methods = Méthodes HTTP
 console-access-position = Position
 console-access-position-before = Avant { $path }
 console-access-position-last = En dernier
-console-access-invalid-path = Saisissez un chemin qui commence par une barre oblique, par exemple /admin. Les jokers et les échappements ne sont pas pris en charge.
+console-access-invalid-path = Saisissez un chemin qui commence par une barre oblique, par exemple /admin. Les caractères génériques et les séquences d’échappement ne sont pas pris en charge.
 console-access-contradiction = Ces choix se contredisent. Ne sélectionnez des groupes et des personnes qu’avec « Personnes choisies ». Un chemin ouvert à tous n’a ni niveau ni vérification propres.
 console-access-too-many = Sélectionnez au plus { $count } groupes, personnes et domaines valides.
 console-access-invalid-date = Saisissez une date de début future, ou choisissez « Maintenant ».
 console-access-review = Vérifier les modifications
     .hint = Vous verrez qui est concerné avant tout enregistrement.
 console-access-not-saved = Rien n’a encore été enregistré.
-console-access-unchanged = Ces réglages sont déjà enregistrés
-console-access-back = Retour à { $name }
+console-access-unchanged = Ces paramètres sont déjà enregistrés
 console-access-ask-level = { $level ->
     [3] Exiger une clé d’accès pour { $name } ?
    *[other] Exiger un second facteur pour { $name } ?
@@ -3338,35 +3321,28 @@ console-access-weaker-proof = Cela réduit la protection : une connexion plus f
 console-access-rules-after = Règles de chemin après cette modification
 console-access-others-at-once = Cela s’applique aussitôt. Seul le niveau peut commencer plus tard.
 console-access-cancelled = N’est plus prévu
-console-access-readiness = { $count ->
-    [one] { $count } personne sur { $total } atteint ce niveau aujourd’hui
-   *[other] { $count } personnes sur { $total } atteignent ce niveau aujourd’hui
+console-access-readiness =
+    { $count ->
+        [one] { $number } personne sur { $total } atteint ce niveau aujourd’hui
+       *[other] { $number } personnes sur { $total } atteignent ce niveau aujourd’hui
     }
 console-access-would-be-asked = { $level ->
     [3] Personnes invitées à ajouter une clé d’accès : { $count }.
    *[other] Personnes invitées à ajouter un second facteur : { $count }.
     }
-console-access-ready = { $count ->
-    [one] est prête
-   *[other] sont prêtes
-    }
-console-access-not-ready = { $count ->
-    [one] n’est pas prête
-   *[other] ne sont pas prêtes
-    }
+console-access-ready = Prêtes
+console-access-not-ready = Pas prêtes
 console-access-lose = Personnes qui perdent l’accès
 console-access-gain = Personnes qui obtiennent l’accès
 console-access-lacking = { $level ->
     [3] Personnes sans clé d’accès
    *[other] Personnes sans second facteur
     }
-console-access-email-code = Personnes qui devront peut-être saisir un code reçu par e-mail
+console-access-email-code = Personnes qui devront peut-être saisir un code par e-mail
 console-access-nobody-affected = Personne n’obtient ni ne perd l’accès
     .text = Cette modification n’oblige personne à ajouter une méthode de connexion.
-console-access-address = E-mail
-console-access-level-today = Niveau actuel
 console-access-last-active = Dernière activité
-console-access-first-of = { $shown } premières sur { $total }
+console-access-first-of = Les { $shown } premières sur { $total }
 console-access-weaker-paths = Ces chemins gardent leur propre règle, moins stricte : { $paths }
 console-access-stronger-proof = Les mots de passe d’application et les jetons qui ne respectent pas la nouvelle règle cesseront de fonctionner.
 console-access-at-once = Cette modification s’applique aussitôt
@@ -3384,7 +3360,7 @@ console-access-from-now = { $level ->
     }
 console-access-remind = { $count ->
     [one] Écrire à la personne qui n’est pas prête
-   *[other] Écrire aux { $count } personnes qui ne sont pas prêtes
+   *[other] Écrire aux { $number } personnes qui ne sont pas prêtes
     }
 console-access-remind-first = Écrire aux { $count } premières personnes qui ne sont pas prêtes
 console-access-announced = { $level ->
@@ -3402,12 +3378,12 @@ console-access-rule-saved = La règle a été enregistrée.
 console-access-rule-removed = La règle a été supprimée.
 console-access-level-cancelled = Le niveau plus strict a été annulé.
 console-access-reminded = { $count ->
-    [one] { $count } personne reçoit un rappel.
-   *[other] { $count } personnes reçoivent un rappel.
+    [one] { $number } personne reçoit un rappel.
+   *[other] { $number } personnes reçoivent un rappel.
     }
 console-access-not-reminded = { $count ->
-    [one] { $count } personne n’a pas pu recevoir de rappel.
-   *[other] { $count } personnes n’ont pas pu recevoir de rappel.
+    [one] { $number } personne n’a pas pu recevoir de rappel.
+   *[other] { $number } personnes n’ont pas pu recevoir de rappel.
     }
 
 ## Console: audit log
@@ -3416,29 +3392,24 @@ console-audit-today = Aujourd’hui, { $day }
 console-audit-yesterday = Hier, { $day }
 console-audit-utc = Heures en UTC
 console-audit-times = { $count } fois
-console-audit-details = Détails
 console-audit-time = Heure
 console-audit-actor = Par
 console-audit-subject = Compte
-console-audit-token = Jeton d’API
 console-audit-level = Niveau de la session
-console-audit-address = Adresse e-mail
 console-audit-recorded-name = Nom à ce moment
 console-audit-network = Réseau
 console-audit-event = Événement
 console-audit-request = ID de requête
 console-audit-no-events = Aucun événement récent
 console-audit-no-match = Aucun événement ne correspond à ces filtres
-console-audit-no-match-yet = Aucun résultat pour l’instant
+console-audit-no-match-yet = Aucun résultat pour le moment
 console-audit-search = Rechercher des événements
 console-audit-period = Période
-console-audit-person = Personne
-console-audit-application = Application
 console-audit-kind = Type d’événement
-console-audit-any-time = Toute période
+console-audit-any-time = Toutes les dates
 console-audit-any-person = Tout le monde
-console-audit-any-application = Toute application
-console-audit-any-kind = Tout événement
+console-audit-any-application = Toutes les applications
+console-audit-any-kind = Tous les événements
 console-audit-search-for-others = Pour une autre personne, recherchez son nom
 console-audit-period-today = Aujourd’hui
 console-audit-period-week = 7 derniers jours
@@ -3450,10 +3421,9 @@ console-audit-since = Premier jour (UTC)
 console-audit-until = Dernier jour (UTC)
 console-audit-kind-opened = Applications ouvertes
 console-audit-kind-sign-ins = Connexions
-console-audit-kind-failures = Tentatives échouées
+console-audit-kind-failures = Tentatives infructueuses
 console-audit-kind-warnings = Alertes de sécurité
 console-audit-kind-sessions = Sessions
-console-audit-kind-methods = Méthodes de connexion
 console-audit-kind-accounts = Comptes et invitations
 console-audit-kind-groups = Groupes et rôles
 console-audit-kind-settings = Paramètres des applications
@@ -3461,7 +3431,6 @@ console-audit-kind-api = Jetons et clés d’API
 console-audit-kind-system = Système
 console-audit-apply = Appliquer
 console-audit-clear = Effacer les filtres
-console-audit-export = Exporter
 console-audit-export-hint = Tous les événements correspondant aux filtres
 console-audit-verify = Vérifier maintenant
 console-audit-intact = Le journal d’audit est intact. Événements vérifiés : { $count }.
@@ -3473,7 +3442,7 @@ console-event-account-created = { $subject } a ouvert sa première session.
 console-event-account-deleted = { $actor } a supprimé le compte de { $subject }.
 console-event-own-account-deleted = { $actor } a supprimé son compte.
 console-event-account-disabled = { $actor } a désactivé le compte de { $subject }.
-console-event-account-enabled = { $actor } a réactivé le compte de { $subject }.
+console-event-account-enabled = { $actor } a activé le compte de { $subject }.
 console-event-account-exported = { $actor } a exporté ses données.
 console-event-account-renamed = { $actor } a modifié le nom de { $subject }.
 console-event-own-account-renamed = { $actor } a modifié son nom.
@@ -3502,23 +3471,23 @@ console-event-file-application-changed = Les paramètres de { $application } ont
 console-event-file-application-registered = L’application { $application } a été ajoutée à un fichier de configuration.
 console-event-file-application-removed = L’application { $application } a été retirée d’un fichier de configuration.
 console-event-secret-removed = { $actor } a supprimé l’ancien secret client de { $application }.
-console-event-secret-replaced = { $actor } a créé un nouveau secret client pour { $application }.
+console-event-secret-replaced = { $actor } a remplacé le secret client de { $application }.
 console-event-events-expired = Des événements ont été supprimés du journal d’audit à la fin de leur durée de conservation.
 console-event-events-dropped = D’anciens événements ont été supprimés du journal d’audit faute de place.
 console-event-audit-exported = { $actor } a exporté des événements du journal d’audit.
 console-event-command-run = { $actor } a exécuté la commande { $name }.
 console-event-factor-added = { $actor } a ajouté la méthode de connexion { $name }.
-console-event-factor-anomaly = Une clé d’accès de { $subject } est désormais synchronisable, ou son compteur de signatures n’a pas augmenté.
-console-event-factor-approved = { $actor } a approuvé la clé d’accès { $name } de { $subject }.
-console-event-own-factor-approved = { $actor } a approuvé sa clé d’accès { $name }.
-console-event-factor-cloned = La clé d’accès { $name } de { $subject } a été refusée, car il en existe peut-être une copie.
-console-event-factor-locked = La connexion au compte de { $subject } avec { $method } a été bloquée après trop d’échecs.
+console-event-factor-anomaly = Une clé de { $subject } est désormais synchronisable, ou son compteur de signatures n’a pas augmenté.
+console-event-factor-approved = { $actor } a approuvé une clé de { $subject } ({ $name }).
+console-event-own-factor-approved = { $actor } a approuvé une de ses clés ({ $name }).
+console-event-factor-cloned = Une clé de { $subject } ({ $name }) a été refusée, car il en existe peut-être une copie.
+console-event-factor-locked = La connexion au compte de { $subject } avec { $method } a été bloquée après trop de tentatives infructueuses.
 console-event-factor-removed = { $actor } a supprimé la méthode de connexion { $name } de { $subject }.
 console-event-own-factor-removed = { $actor } a supprimé sa méthode de connexion { $name }.
 console-event-factor-renamed = { $actor } a renommé une méthode de connexion en { $name }.
-console-event-factor-throttled = La connexion au compte de { $subject } avec { $method } a été ralentie après plusieurs échecs.
+console-event-factor-throttled = La connexion au compte de { $subject } avec { $method } a été ralentie après plusieurs tentatives infructueuses.
 console-event-factor-verified = { $actor } a confirmé son identité avec { $method }.
-console-event-factors-reset = { $actor } a supprimé tous les seconds facteurs de { $subject }.
+console-event-factors-reset = { $actor } a supprimé toutes les méthodes de connexion de { $subject }.
 console-event-group-changed = { $actor } a modifié le groupe { $name }.
 console-event-group-renamed = { $actor } a renommé le groupe { $old } en { $new }.
 console-event-group-created = { $actor } a créé le groupe { $name }.
@@ -3528,7 +3497,7 @@ console-event-group-left = { $actor } a retiré { $subject } du groupe { $name }
 console-event-token-assigned = { $actor } a attribué le jeton matériel { $name } à { $subject }.
 console-event-token-deleted = { $actor } a supprimé le jeton matériel { $name }.
 console-event-token-imported = { $actor } a importé le jeton matériel { $name }.
-console-event-token-withdrawn = { $actor } a retiré le jeton matériel { $name } à { $subject }.
+console-event-token-withdrawn = { $actor } a repris le jeton matériel { $name } à { $subject }.
 console-event-invitation-revoked = { $actor } a révoqué l’invitation de { $subject }.
 console-event-invitation-sent = { $actor } a invité { $subject }.
 console-event-log-level-changed = { $actor } a réglé le niveau de journalisation sur { $name }.
@@ -3543,8 +3512,8 @@ console-event-recovery-link-redeemed = { $subject } a ouvert une session avec un
 console-event-refresh-token-reused = Un jeton d’actualisation de { $subject } pour { $application } a été utilisé deux fois, puis révoqué.
 console-event-reminder-sent = { $actor } a rappelé à { $subject } d’ajouter une méthode de connexion.
 console-event-role-granted = { $actor } a attribué le rôle { $role } à { $subject }.
-console-event-role-key-confirmed = { $actor } a confirmé une clé d’accès pour le rôle de { $subject }.
-console-event-role-revoked = { $actor } a retiré le rôle { $role } à { $subject }.
+console-event-role-key-confirmed = { $actor } a confirmé une clé pour le rôle de { $subject }.
+console-event-role-revoked = { $actor } a révoqué le rôle { $role } de { $subject }.
 console-event-sessions-ended = { $actor } a fermé des sessions de { $subject }.
 console-event-own-sessions-ended = { $actor } a fermé des sessions sur ses appareils.
 console-event-sign-in-failed = Une tentative de connexion au compte de { $subject } avec { $method } a échoué.
@@ -3560,9 +3529,9 @@ console-event-store-upgraded = Les données ont été migrées depuis une versio
 console-event-by-command = { $name } (ligne de commande)
 console-event-by-demo = L’administrateur de la démo
 console-event-by-password = Quelqu’un avec le mot de passe d’administration
-console-event-by-somebody = Quelqu’un
+console-event-by-someone = Quelqu’un
 console-event-unknown = (inconnu)
-console-event-with-email = un code reçu par e-mail
+console-event-with-email = un code par e-mail
 console-event-with-app = une application d’authentification
 console-event-with-token = un jeton matériel
 console-event-with-passkey = une clé d’accès
@@ -3574,7 +3543,7 @@ console-event-test-email-sent = { $actor } a envoyé un e-mail de test à { $add
 
 console-no-tokens = Aucun jeton matériel pour le moment
     .text = Un jeton affiche des codes à usage unique, pour les personnes sans téléphone ni clé d’accès. Les jetons s’importent depuis le fichier de clés du fabricant.
-console-search-tokens = Rechercher un numéro de série
+console-search-tokens = Rechercher par numéro de série
 console-no-matching-tokens = Aucun jeton ne correspond.
 console-token-count = { $count ->
         [one] { $count } jeton
@@ -3584,15 +3553,11 @@ console-token-count = { $count ->
         [one] { $count } jeton sur cette page
        *[other] { $count } jetons sur cette page
     }
-console-tokens-all = Tous
 console-token-assigned = Attribué
 console-token-unassigned = Non attribué
 console-token-in-use = Utilisé
-console-token-status = État
-console-token-person = Personne
 console-token-unconfirmed = Pas encore confirmé
 console-token-serial = Numéro de série
-console-token-type = Type
 console-token-assignee = Attribué à
 console-token-seed = Clé secrète
 console-token-seed-encoding = Encodage de la clé secrète
@@ -3606,15 +3571,14 @@ console-key-file = Fichier PSKC ou CSV
 console-key-file-password = Mot de passe (facultatif)
     .hint = Pour un fichier chiffré : son mot de passe, ou sa clé de transport en chiffres hexadécimaux.
 console-token-seed-hint = Elle est fournie par le fabricant et ne sera plus jamais affichée.
+console-token-seed-invalid = Saisissez à nouveau la clé secrète et vérifiez son encodage : si elle ne contient que 0–9 et A–F, elle est généralement hexadécimale. Elle compte de 16 à 64 octets.
 console-import-tokens = Importer un fichier de clés
     .submit = Importer les jetons
 console-add-token = Ajouter un jeton
-    .submit = Ajouter le jeton
     .done = Le jeton { $serial } a été ajouté.
     .known = Le jeton { $serial } figure déjà dans la liste et reste inchangé.
 console-assign-token = Attribuer un jeton
     .short = Attribuer
-    .submit = Attribuer le jeton
     .text = Le jeton fonctionne dès que la personne s’est connectée et l’a confirmé avec deux codes.
     .done = Le jeton { $serial } a été attribué à { $name }, qui doit maintenant le confirmer.
 console-choose-token = Choisir un jeton
@@ -3628,7 +3592,6 @@ console-take-back-token = Reprendre
     .only = C’est son seul second facteur. Il lui faudra un lien de récupération pour se reconnecter.
     .done = Le jeton { $serial } a été repris à { $name }.
 console-delete-token = Supprimer le jeton
-    .short = Supprimer
     .question = Supprimer le jeton { $serial } ?
     .text = Ce jeton n’est attribué à personne. Il sera supprimé avec sa clé secrète.
     .used = Comme il a servi, il ne pourra plus jamais être importé : ses anciens codes seraient de nouveau valables.
@@ -3639,7 +3602,6 @@ console-api-reference = Référence de l’API
 console-api-tokens-intro = Un jeton permet à un programme d’utiliser l’API d’administration en votre nom. Il ne peut jamais faire plus que ce que votre rôle autorise.
 console-api-tokens-demo = Les jetons d’API appartiennent à un compte doté d’un rôle. L’administrateur de démonstration n’a pas de compte.
 console-api-token = Jeton d’API
-console-new-api-token = Nouveau jeton
 console-create-api-token = Créer le jeton
 console-api-token-scopes = Autorisations
 console-api-token-scopes-hint = Choisissez-en au moins une.

@@ -1,5 +1,7 @@
 //! The routes of `/api/v1/admin` that take an admin token.
 
+use std::sync::Arc;
+
 use axum::body::Body;
 use axum::extract::{FromRequestParts, Query};
 use http::header;
@@ -15,6 +17,7 @@ use super::inspect::AccountQuery;
 use super::invitees::{InviteeFields, parse_groups};
 use super::operation::{AccountOperation, parse};
 use super::service::AdminService;
+use super::status_api::Process;
 use super::views::{
     AccountPage, AccountView, Diagnosis, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink,
     TokenImportReport,
@@ -27,10 +30,10 @@ use postern_core::engine::Paged;
 
 pub(super) const PREFIX: &str = "/api/v1/admin";
 
-pub fn routes() -> ApiRouter<Authorizer> {
+pub fn routes(process: Arc<dyn Process>) -> ApiRouter<Authorizer> {
     routes!(list_accounts)
         .merge(routes!(get_account))
-        .merge(routes!(diagnose))
+        .merge(routes!(diagnose).map(|router| router.route_layer(Extension(process))))
         .merge(routes!(check_access))
         .merge(routes!(change_account))
         .merge(routes!(release_address))
@@ -143,8 +146,12 @@ async fn get_account(admin: AdminService, Path(path): Path<AccountPath>) -> ApiR
         ErrorResponses<(TokenRoute, AdminObject)>,
     ),
 )]
-async fn diagnose(admin: AdminService, Path(path): Path<AccountPath>) -> ApiResult<Json<Diagnosis>> {
-    Ok(Json(admin.diagnose(&path.account, None).await?))
+async fn diagnose(
+    admin: AdminService,
+    Extension(process): Extension<Arc<dyn Process>>,
+    Path(path): Path<AccountPath>,
+) -> ApiResult<Json<Diagnosis>> {
+    Ok(Json(admin.diagnose(&path.account, None, process.mail_failure()).await?))
 }
 
 #[derive(Deserialize, IntoParams)]

@@ -9,11 +9,10 @@ use postern_core::model::Timestamp;
 use super::applications::{ApplicationDetails, ApplicationView, RefusalView};
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::service::AdminService;
+use super::views::{NamedPerson, PAGE_SIZE};
 use crate::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
 use crate::users::records::PersonRow;
-use crate::users::{AccountFilter, AccountOrder, FoundAccount};
-
-const PAGE_SIZE: usize = 50;
+use crate::users::{AccountFilter, AccountOrder};
 
 /// An application, with what all of its pages show.
 #[derive(Clone, Debug)]
@@ -28,15 +27,8 @@ pub(super) struct ApplicationProfile {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct PersonName {
-    pub id: String,
-    /// The person's name, or else the user name.
-    pub name: String,
-}
-
-#[derive(Clone, Debug)]
 pub(super) struct AdmittedPerson {
-    pub person: PersonName,
+    pub person: NamedPerson,
     pub address: String,
     pub is_invited: bool,
     /// The level that the person's factors reach.
@@ -64,14 +56,6 @@ pub(super) struct ConnectionSettings {
     pub address: SocketAddr,
     pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
-}
-
-impl PersonName {
-    fn of(FoundAccount { id, user }: &FoundAccount) -> Option<Self> {
-        let account = user.account.as_ref()?;
-        let name = account.display_name.clone().unwrap_or_else(|| account.user_name.to_string());
-        Some(Self { id: id.to_string(), name })
-    }
 }
 
 impl AdminService {
@@ -105,7 +89,7 @@ impl AdminService {
         for found in self.repository.load_accounts(&page.ids).await? {
             let principal = Principal::of(&found.user, catalog.groups(), &self.backend.settings);
             let principal = InternalError::skip_unreadable(principal)?;
-            items.extend(PersonName::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
+            items.extend(NamedPerson::of(&found).zip(principal).map(|(person, principal)| AdmittedPerson {
                 person,
                 address: principal.address.normalized(),
                 is_invited: found.user.is_invited(),
@@ -122,11 +106,11 @@ impl AdminService {
     }
 
     /// Returns who was refused, or `None` if it was no account or the account has been deleted.
-    pub(super) async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<PersonName>> {
+    pub(super) async fn refused_person(&self, refusal: &RefusalView) -> Result<Option<NamedPerson>> {
         self.require(ReadAccounts)?;
         let Some(user_name) = &refusal.account else { return Ok(None) };
         match self.find_account(user_name).await {
-            Ok(found) => Ok(PersonName::of(&found)),
+            Ok(found) => Ok(NamedPerson::of(&found)),
             Err(UseCaseError::Refused(_)) => Ok(None),
             Err(error) => Err(error),
         }

@@ -14,9 +14,9 @@ use super::impact::Impact;
 use super::service::{AccountRef, AdminService};
 use crate::applications::{
     AccessVerdict, Application, ApplicationFields, Catalog, Connection, OpenIdConnection, RefusedRequest, SecretHash,
-    Source, Warning,
+    Source, UpcomingLevel, Warning,
 };
-use crate::audit::{Action, AuditEvent};
+use crate::audit::{Action, AuditEvent, detail};
 use crate::oidc::{Claims, Provider};
 
 /// How an application asks Postern about a person.
@@ -48,6 +48,14 @@ pub struct ApplicationView {
     #[schema(value_type = Vec<Object>)]
     pub warnings: Vec<Warning>,
     pub settings: ApplicationFields,
+}
+
+impl ApplicationView {
+    /// Returns the stricter level that has been announced.
+    pub fn upcoming_level(&self) -> Option<UpcomingLevel> {
+        let from = Timestamp::parse_day_or_time(self.settings.level_from.as_deref()?).ok()?;
+        Some(UpcomingLevel { level: self.settings.level?, from })
+    }
 }
 
 /// An application, and its last refusals.
@@ -452,8 +460,12 @@ fn with_group_ids(catalog: &Catalog, application: &Application) -> Result<Applic
 /// Names the settings that differ, for the audit log. Only the level comes with its value, because others hold addresses.
 fn changed_settings(before: &Application, after: &Application) -> String {
     let before = json!(ApplicationFields::from(before));
-    let after = json!(ApplicationFields::from(after));
+    let settings = ApplicationFields::from(after);
+    let after = json!(settings);
     let changed = after.as_object().into_iter().flatten().filter(|(name, value)| before[name] != **value);
-    let names = changed.map(|(name, value)| if name == "level" { format!("level {value}") } else { name.clone() });
+    let names = changed.map(|(name, _)| match settings.level {
+        Some(level) if name == "level" => detail::new_level(level),
+        _ => name.clone(),
+    });
     names.collect::<Vec<_>>().join(", ")
 }

@@ -16,6 +16,7 @@ use utoipa::IntoParams;
 
 use super::error::{AdminRefusal, Result};
 use super::service::AdminService;
+use super::views::{NamedPerson, PAGE_SIZE};
 use crate::applications::{Application, ApplicationFields, Catalog, Source};
 use crate::audit::{
     Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Verification,
@@ -23,9 +24,6 @@ use crate::audit::{
 use crate::import::non_blank;
 use crate::users::records::PersonRow;
 use postern_core::engine::Paged;
-
-/// The number of events on a page.
-pub(super) const PAGE_SIZE: usize = 50;
 
 /// The number of events that an export holds in memory.
 const EXPORT_BATCH: usize = 1_000;
@@ -62,20 +60,6 @@ pub struct AuditEntry {
     pub actor: Option<NamedPerson>,
     pub subject: Option<NamedPerson>,
     pub application: Option<NamedApplication>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NamedPerson {
-    pub id: UserId,
-    pub display_name: Option<String>,
-    pub user_name: String,
-}
-
-impl NamedPerson {
-    /// Returns the person's name, or else the user name.
-    pub fn name(&self) -> &str {
-        self.display_name.as_ref().unwrap_or(&self.user_name)
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -221,15 +205,7 @@ impl AdminService {
     /// Leaves deleted accounts out.
     async fn name_people(&self, ids: BTreeSet<UserId>) -> Result<Vec<NamedPerson>, InternalError> {
         let accounts = self.repository.load_accounts(&Vec::from_iter(ids)).await?;
-        let people = accounts.into_iter().filter_map(|found| {
-            let account = found.user.account?;
-            Some(NamedPerson {
-                id: found.id,
-                user_name: account.user_name.to_string(),
-                display_name: account.display_name,
-            })
-        });
-        Ok(people.collect())
+        Ok(accounts.iter().filter_map(NamedPerson::of).collect())
     }
 
     /// Streams the matching events, oldest first and in constant memory. The export is audited itself.

@@ -43,8 +43,8 @@ impl BulkAction {
         match self {
             Self::AddToGroup => "add-group",
             Self::RemoveFromGroup => "remove-group",
-            Self::ResendInvitation => "resend",
-            Self::RevokeInvitation => "revoke",
+            Self::ResendInvitation => "resend-invitation",
+            Self::RevokeInvitation => "revoke-invitation",
             Self::Remind => "remind",
             Self::Disable => "disable",
         }
@@ -101,7 +101,7 @@ pub struct BulkEntry {
 impl BulkEntry {
     fn new(id: UserId, user: Option<&User>, skip: Option<Skip>) -> Self {
         let account = user.and_then(|user| user.account.as_ref());
-        let name = account.map(|it| it.display_name.clone().unwrap_or_else(|| it.user_name.to_string()));
+        let name = account.map(|it| it.name().to_owned());
         let address = user.and_then(|user| address_of(user).ok().flatten());
         Self {
             id,
@@ -155,7 +155,7 @@ impl AdminService {
         for id in ids {
             let user = users.get(&id);
             let skip = match user {
-                Some(user) => self.forbidden(action, user).or_else(|| self.skip(action, group.as_ref(), id, user)),
+                Some(user) => self.predict_skip(action, group.as_ref(), id, user),
                 None => Some(Skip::Refused(AdminRefusal::NoAccount)),
             };
             preview.entries.push(BulkEntry::new(id, user, skip));
@@ -216,7 +216,7 @@ impl AdminService {
         let group = group.map(|group| &group.name).ok_or(AdminRefusal::NoGroupChosen);
         let address = address_of(user)?.ok_or(AdminRefusal::NoAccount);
         match action {
-            BulkAction::AddToGroup => self.add_to_existing_group(&id, group?).await?,
+            BulkAction::AddToGroup => self.change_groups(&id, std::slice::from_ref(group?), &[]).await?,
             BulkAction::RemoveFromGroup => self.remove_from_group(&id, group?).await?,
             BulkAction::ResendInvitation => self.resend_invitation(&address?).await.map(drop)?,
             BulkAction::RevokeInvitation => self.revoke_invitation(&address?).await?,
@@ -224,6 +224,16 @@ impl AdminService {
             BulkAction::Disable => self.disable(&id).await?,
         }
         Ok(None)
+    }
+
+    /// Returns the actions that this operator may apply to a person, and that would not skip them.
+    pub(super) fn applicable_actions(&self, FoundAccount { id, user }: &FoundAccount) -> Vec<BulkAction> {
+        let applies = |action: &BulkAction| self.predict_skip(*action, None, *id, user).is_none();
+        BulkAction::ALL.into_iter().filter(|action| self.has(action.permission())).filter(applies).collect()
+    }
+
+    fn predict_skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
+        self.forbidden(action, user).or_else(|| self.skip(action, group, id, user))
     }
 
     /// Predicts that the use case will refuse this operator. Unlike the use case, it records no refusal.

@@ -44,14 +44,20 @@ pub(super) struct Findings {
 
 impl AdminService {
     /// Diagnoses why somebody cannot sign in or open an application. `account` may be an address that has no account,
-    /// and `source` is their IP address, if known.
+    /// and `source` is their IP address, if known. `mail_failure` says why the portal cannot send email, if the caller
+    /// knows that it cannot.
     ///
     /// # Errors
     ///
     /// As [`Self::account`].
-    pub async fn diagnose(&self, account: AccountRef<'_>, source: Option<IpAddr>) -> Result<Diagnosis> {
+    pub async fn diagnose(
+        &self,
+        account: AccountRef<'_>,
+        source: Option<IpAddr>,
+        mail_failure: Option<String>,
+    ) -> Result<Diagnosis> {
         self.require(ReadAccounts)?;
-        let circumstances = Circumstances { network: source.map(Network::from), mail_failure: None };
+        let circumstances = Circumstances { network: source.map(Network::from), mail_failure };
         let given = account.to_string().parse::<EmailAddress>().ok();
         let (address, Findings { methods, reasons }, applications) = match self.find_account(account).await {
             Ok(found) => {
@@ -87,10 +93,11 @@ impl AdminService {
         };
         let may_sign_up = reason == Reason::NoAccount;
         let mut reasons = vec![reason];
+        let is_deliverable = check_delivery(None, circumstances, &mut reasons);
         let may_request_code = self.check_rate_limits(address, None, circumstances.network, &mut reasons).await?;
         reasons.extend(self.store_problem().await);
-        let methods = Vec::from_iter((may_sign_up && may_request_code).then_some(SignInMethod::EmailCode));
-        Ok(Findings { methods, reasons })
+        let gets_code = may_sign_up && is_deliverable && may_request_code;
+        Ok(Findings { methods: Vec::from_iter(gets_code.then_some(SignInMethod::EmailCode)), reasons })
     }
 
     pub(super) async fn examine_account(

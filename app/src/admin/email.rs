@@ -96,7 +96,7 @@ impl AdminService {
         // The operator learns the result even if it cannot be stored.
         metrics::best_effort("last email", self.users.record_delivery(&email, result.as_ref().copied()).await);
         result.map_err(|error| AdminRefusal::TestEmailFailed { reply: error.reason().to_owned() })?;
-        metrics::best_effort("last email", self.record_passed_test(now).await);
+        metrics::best_effort("passed test email", self.record_passed_test(now).await);
         Ok(())
     }
 

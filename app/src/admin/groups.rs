@@ -1,6 +1,7 @@
 //! Creating, renaming and deleting groups, and changing their members.
 
 use std::collections::{BTreeMap, HashMap};
+use std::slice;
 use std::sync::Arc;
 
 use postern_core::engine::Transaction;
@@ -11,9 +12,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::error::{AdminRefusal, MAX_GROUPS, Result};
-use super::service::{AccountRef, AdminService, account_mut};
+use super::service::{AccountRef, AdminService, account_mut, record_change};
 use crate::applications::{Application, Catalog, Groups, checked_description};
-use crate::audit::Action;
+use crate::audit::{Action, detail};
 use crate::import::quoted;
 
 /// The maximum number of groups of one account. Forward auth sends them all in one header.
@@ -171,7 +172,7 @@ impl AdminService {
                 check_not_in_file(&catalog, &name)?;
             }
             let is_renamed = name.as_str() != current.name.as_str();
-            let detail = if is_renamed { format!("{} to {name}", current.name) } else { name.to_string() };
+            let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
             let changed = Group { id: current.id, name, description: fields.description(current.description.clone())? };
             let before = self.group_view(&catalog, current).await?;
             self.registry.put_group(&mut tx, &changed)?;
@@ -211,43 +212,42 @@ impl AdminService {
     /// # Errors
     /// See [`Self::apply`].
     pub async fn add_to_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
-        self.set_membership(account, group, Membership::JoinOrCreate).await
+        let group = slice::from_ref(group);
+        self.commit_memberships(account, MembershipChange { create: group, join: group, leave: &[] }).await
     }
 
     /// Removes an account from a group.
     ///
     /// # Errors
-    /// See [`Self::apply`].
+    /// As [`Self::change_groups`].
     pub async fn remove_from_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<()> {
-        self.set_membership(account, group, Membership::Leave).await.map(drop)
+        self.change_groups(account, &[], slice::from_ref(group)).await
     }
 
-    pub(super) async fn add_to_existing_group(&self, account: AccountRef<'_>, group: &GroupName) -> Result<()> {
-        self.set_membership(account, group, Membership::Join).await.map(drop)
+    /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
+    ///
+    /// # Errors
+    /// `NoGroup` unless all these groups exist, and `TooMany` if the account would be in more than 32. Otherwise see
+    /// [`Self::apply`].
+    pub async fn change_groups(&self, account: AccountRef<'_>, join: &[GroupName], leave: &[GroupName]) -> Result<()> {
+        self.commit_memberships(account, MembershipChange { create: &[], join, leave }).await.map(drop)
     }
 
-    async fn set_membership(&self, account: AccountRef<'_>, name: &GroupName, change: Membership) -> Result<bool> {
+    /// Returns whether a group was created.
+    async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
         let id = self.find_target(ManageAccounts, account).await?.id;
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.edit(&mut tx, id).await?;
-            let to_create = if change == Membership::JoinOrCreate { std::slice::from_ref(name) } else { &[] };
-            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, to_create).await?;
-            let group = find_group(&all, name)?;
-            let ids = &mut account_mut(&mut edit.user)?.groups;
-            if ids.contains(&group.id) == (change != Membership::Leave) {
+            let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
+            let changes = change.apply(&mut account_mut(&mut edit.user)?.groups, &all)?;
+            if changes.is_empty() {
                 return Ok(false);
             }
-            ids.retain(|id| *id != group.id && !all.is_deleted(*id));
-            if change != Membership::Leave {
-                if ids.len() >= MAX_MEMBERSHIPS {
-                    return Err(AdminRefusal::TooMany.into());
-                }
-                ids.push(group.id);
-                ids.sort();
+            for (action, group) in changes {
+                record_change(&mut edit, self.event(action).detail(&group.name).into())?;
             }
-            let action = if change == Membership::Leave { Action::GroupLeft } else { Action::GroupJoined };
-            self.save(&mut tx, edit, self.event(action).detail(&group.name).into()).await?;
+            self.users.save(&mut tx, edit).await?;
             if tx.commit().await? {
                 return Ok(!created.is_empty());
             }
@@ -296,11 +296,41 @@ impl AdminService {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Membership {
-    Join,
-    JoinOrCreate,
-    Leave,
+/// A change to the groups of one account.
+#[derive(Clone, Copy)]
+struct MembershipChange<'a> {
+    /// The groups to create first, unless they exist.
+    create: &'a [GroupName],
+    join: &'a [GroupName],
+    leave: &'a [GroupName],
+}
+
+impl MembershipChange<'_> {
+    /// Changes the sorted `ids` of an account's groups, and returns those that it has left and joined.
+    fn apply<'g>(self, ids: &mut Vec<GroupId>, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
+        let mut changes = Vec::new();
+        ids.retain(|id| !groups.is_deleted(*id));
+        for name in self.leave {
+            let group = find_group(groups, name)?;
+            if ids.contains(&group.id) {
+                ids.retain(|id| *id != group.id);
+                changes.push((Action::GroupLeft, group));
+            }
+        }
+        for name in self.join {
+            let group = find_group(groups, name)?;
+            if ids.contains(&group.id) {
+                continue;
+            }
+            if ids.len() >= MAX_MEMBERSHIPS {
+                return Err(AdminRefusal::TooMany);
+            }
+            ids.push(group.id);
+            changes.push((Action::GroupJoined, group));
+        }
+        ids.sort();
+        Ok(changes)
+    }
 }
 
 fn view(group: &Group, members: usize, applications: &BTreeMap<GroupName, Vec<&Application>>) -> GroupView {

@@ -75,7 +75,7 @@ impl TokenAssignee {
         Some(Self {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
-            name: account.display_name.clone().unwrap_or_else(|| account.user_name.to_string()),
+            name: account.name().to_owned(),
             is_invited: user.is_invited(),
             has_role: user.role().is_some(),
             has_confirmed: user.any_factor(token.factor).is_some(),

@@ -30,6 +30,8 @@ pub struct Impact {
     /// How many people the changed rules admit with the factors that they have. Those who have never signed in are left
     /// out.
     pub ready: usize,
+    /// How many people the changed rules list who have never signed in, and so are in neither `ready` nor `need_factor`.
+    pub invited: usize,
     /// The people who were not admitted and are now, or whose factors reach the level only now.
     pub gain_access: AffectedPeople,
     /// The people whom only their domain admits from now on. They need an email code, unless they have entered one within
@@ -73,6 +75,8 @@ pub struct LevelCoverage {
     pub admitted: usize,
     /// How many of them could open it at level 1, 2 and 3.
     pub by_level: [usize; 3],
+    /// How many more it admits who have never signed in.
+    pub invited: usize,
 }
 
 impl LevelCoverage {
@@ -102,10 +106,14 @@ impl AdminService {
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
         let count = |_, row: &PersonRow| {
-            if !matches!(row.standing, Standing::Disabled | Standing::Invited)
+            if row.standing != Standing::Disabled
                 && let Some(principal) = Principal::of_row(row, catalog.groups(), &self.backend.settings, now)
                 && requirement.for_account(&principal.address, &principal.groups).is_some()
             {
+                if row.standing == Standing::Invited {
+                    coverage.invited += 1;
+                    return;
+                }
                 coverage.admitted += 1;
                 for (count, level) in coverage.by_level.iter_mut().zip(1..) {
                     *count += usize::from(principal.reachable_level >= principal.minimum_level.max(level));
@@ -193,7 +201,11 @@ impl Impact {
                 out_of_reach.push(difference);
             }
         }
-        self.ready += usize::from(is_admitted && !lacks_factor && row.standing != Standing::Invited);
+        if row.standing == Standing::Invited {
+            self.invited += usize::from(is_admitted || lacks_factor);
+        } else {
+            self.ready += usize::from(is_admitted && !lacks_factor);
+        }
         self.lose_access.add(id, row, principal, lost);
         self.need_factor.add(id, row, principal, out_of_reach);
         self.may_need_email_code.add(id, row, principal, by_domain);

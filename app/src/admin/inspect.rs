@@ -7,7 +7,9 @@ use super::error::{AdminRefusal, Result};
 use super::last_email::LastEmail;
 use super::operation::parse;
 use super::service::{AccountRef, AdminService};
-use super::views::{AccountPage, AccountState, AccountSummary, AccountView, EventView, FactorView, SessionView};
+use super::views::{
+    AccountPage, AccountState, AccountSummary, AccountView, EventView, FactorView, PAGE_SIZE, SessionView,
+};
 use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
 use crate::hardware_tokens::HardwareTokens;
 use crate::import::non_blank;
@@ -19,10 +21,8 @@ use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{Account, Event, FactorRecord, SessionOrigin, Timestamp, User, UserId};
 use postern_core::rules::gate::Target;
+use postern_core::rules::level;
 use postern_core::rules::session_timeouts::SessionTimeouts;
-
-/// The number of accounts on a page.
-pub(super) const PAGE_SIZE: usize = 50;
 
 /// The maximum number of words in a search. Each is looked for in every account.
 const MAX_SEARCH_WORDS: usize = 6;
@@ -56,7 +56,7 @@ impl AccountQuery {
         let group = group.map(|name| {
             groups.find(&name).map(|group| group.id).ok_or(AdminRefusal::UnknownGroup { field: "group".into(), name })
         });
-        let level = |text: &str| text.parse().ok().filter(|level| (1..=3).contains(level));
+        let level = |text: &str| text.parse().ok().filter(|level| (level::EMAIL_CODE..=level::PASSKEY).contains(level));
         let level =
             non_blank(self.level.as_ref()).map(|text| level(text).ok_or_else(|| AdminRefusal::invalid("level")));
         if self.search.as_ref().is_some_and(|text| text.split_whitespace().count() > MAX_SEARCH_WORDS) {

@@ -66,6 +66,8 @@ pub struct PlannedInvitation {
     pub is_new: bool,
     /// Whether the file gives the user name. One that Postern chooses can differ from that of the preview.
     pub has_chosen_user_name: bool,
+    /// Whether the organisation has configured its email domains, and the address is at none of them.
+    pub is_external: bool,
 }
 
 /// What an invitation does to the groups of somebody who was invited before.
@@ -145,9 +147,18 @@ impl AdminService {
         let mut people = Vec::new();
         for (invitee, Staged { invitation, earlier_groups, is_new, .. }) in trials {
             report.add(&invitation, &earlier_groups);
-            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name: invitee.user_name.is_some() });
+            let has_chosen_user_name = invitee.user_name.is_some();
+            let is_external = self.is_external(&invitee.address);
+            people.push(PlannedInvitation { invitation, is_new, has_chosen_user_name, is_external });
         }
         Ok(ImportPreview { people, report, digest })
+    }
+
+    fn is_external(&self, address: &EmailAddress) -> bool {
+        let settings = &self.backend.settings;
+        let mailbox = address.without_subaddress();
+        let mut domains = settings.sign_up.domains().chain(&settings.domains).peekable();
+        domains.peek().is_some() && !domains.any(|domain| domain.matches(&mailbox))
     }
 
     /// Checks a file, and changes nothing.
@@ -158,16 +169,18 @@ impl AdminService {
         let mut report = InvitationReport { skipped, ignored_columns, ..InvitationReport::default() };
         let mut problems = Vec::new();
         let mut trials = Vec::new();
-        let mut addresses = BTreeSet::new();
-        let mut names = BTreeSet::new();
+        let mut first_places = BTreeMap::<String, String>::new();
         let mut emails_per_mailbox = BTreeMap::<String, u32>::new();
         for (place, invitee) in rows {
             self.require_for(&invitee)?;
             let Invitee { address, user_name, .. } = &invitee;
-            if !addresses.insert(address.normalized()) || user_name.clone().is_some_and(|name| !names.insert(name)) {
-                problems.push(FileProblem::new(&place, t!("import-duplicate")));
+            let keys = [Some(address.normalized()), user_name.as_ref().map(ToString::to_string)];
+            if let Some((value, first)) = keys.iter().flatten().find_map(|key| first_places.get_key_value(key)) {
+                let reason = t!("import-listed-before", value = value.as_str(), place = first.as_str());
+                problems.push(FileProblem::new(&place, reason));
                 continue;
             }
+            first_places.extend(keys.into_iter().flatten().map(|key| (key, place.clone())));
             // A trial, whose transaction is dropped.
             match self.stage_invitation(&mut self.backend.begin(), &invitee, EarlierGroups::Replace).await {
                 Ok(staged) if staged.is_repetition => report.already_invited += 1,

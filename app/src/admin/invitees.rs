@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::model::{GroupName, Language};
+use postern_core::model::{EmailAddress, GroupName, Language};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
@@ -96,10 +96,15 @@ impl InviteeFile {
     /// `language` is the default. Fails with the problems of all rows.
     pub fn read(text: &str, groups: &[GroupName], language: Language) -> Result<Self, Vec<FileProblem>> {
         let mut csv = Csv::parse(text).map_err(|problem| vec![problem])?;
-        let header = csv.take_header(&FIELDS).unwrap_or_else(|| vec!["address".to_owned()]);
+        let no_address_column = || vec![FileProblem::new("", t!("import-no-address-column"))];
+        let header = match csv.take_header(&FIELDS) {
+            Some(header) => header,
+            None if csv.first_row().iter().skip(1).all(|cell| cell.is_empty()) => vec!["address".to_owned()],
+            None => return Err(no_address_column()),
+        };
         let table = csv.into_table(&header, &FIELDS).map_err(|problem| vec![problem])?;
         if !table.has(ADDRESS) {
-            return Err(vec![FileProblem::new("", t!("import-no-address-column"))]);
+            return Err(no_address_column());
         }
         // Entra also lists accounts without a mailbox. A user principal name looks like an address, but need not be
         // one.
@@ -140,10 +145,14 @@ fn is_active(row: &Row<'_>) -> Result<bool, String> {
 }
 
 fn read_invitee(row: &Row<'_>, groups: &[GroupName], language: Language) -> Result<Invitee, String> {
+    let address = row.get(ADDRESS).ok_or_else(|| t!("import-no-address"))?;
+    if address.parse::<EmailAddress>().is_err() {
+        return Err(t!("import-invalid-address", value = quoted(address)));
+    }
     let cell = |field| row.get(field).map(str::to_owned);
     let name_parts: Vec<&str> = row.get(FIRST_NAME).into_iter().chain(row.get(LAST_NAME)).collect();
     let fields = InviteeFields {
-        address: cell(ADDRESS).unwrap_or_default(),
+        address: address.to_owned(),
         name: cell(NAME).or_else(|| Some(name_parts.join(" "))),
         username: cell(USER_NAME),
         groups: cell(GROUPS),
@@ -178,6 +187,19 @@ mod tests {
         assert_eq!(file.skipped, [FileProblem::new("Line 2", t!("import-skipped-no-address"))]);
         let problems = read("userPrincipalName,displayName\nada@example.org,Ada").expect_err("no address");
         assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    }
+
+    #[test]
+    fn file_with_only_unknown_columns_is_rejected_for_its_header() {
+        let problems = read("Nom;Courriel\nAda;ada@example.org").expect_err("no address");
+        assert_eq!(problems, [FileProblem::new("", t!("import-no-address-column"))]);
+    }
+
+    #[test]
+    fn invalid_address_is_quoted() {
+        let problems = read("email,name\nada@,Ada\n,Bruno").expect_err("two bad rows");
+        let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
+        assert_eq!(problems, ["Line 2: “ada@” is not a valid email address.", "Line 3: The email address is missing."]);
     }
 
     #[test]

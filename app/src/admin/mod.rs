@@ -8,15 +8,16 @@
 //! | `inspect`, `person`, `views` | listing and showing accounts |
 //! | `diagnosis` | whether somebody can sign in, and why not |
 //! | `applications`, `impact`, `groups` | changing who may open what, and whom that affects |
-//! | `digest` | tying a confirmation to its preview |
-//! | `invitations`, `hardware_tokens`, `audit`, `overview` | the other use cases |
+//! | `digest`, `reviewed_change` | tying a confirmation to its preview, and saving a reviewed change |
+//! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
+//! | `overview` | the figures and the checklist of the console's first page |
 //! | `email`, `last_email` | the last email to each person, and test emails |
 //! | `application_profile` | what the console shows about an application |
 //! | `people`, `bulk`, `reminders` | the console's list of people, and actions on several of them |
 //! | `invitees` | reading the people to invite from forms and files |
 //! | `console`, `api`, `api_applications` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
-//! | `tables` | what the status routes and test emails store |
+//! | `tables` | what the status routes, test emails and the checklist store |
 
 mod access;
 mod api;
@@ -45,6 +46,7 @@ mod overview;
 mod people;
 mod person;
 mod reminders;
+mod reviewed_change;
 mod roles;
 mod service;
 pub mod status_api;
@@ -57,7 +59,7 @@ pub use access::{Authorizer, NewAdminToken};
 pub use applications::{
     ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind, RefusalView,
 };
-pub use audit::{AuditEntry, AuditQuery, ExportFormat, NamedApplication, NamedPerson};
+pub use audit::{AuditEntry, AuditQuery, ExportFormat, NamedApplication};
 pub use auth::{Admin, AdminAuthenticator, Login};
 pub use bulk::{BulkAction, BulkEntry, BulkPreview, BulkResults, MAX_BULK, Selection, Skip};
 #[cfg(test)]
@@ -78,8 +80,8 @@ pub use service::{AccountRef, AdminService};
 pub use tables::LogFilter;
 pub use views::{
     AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView,
-    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, Reason, SessionView, SignInMethod,
-    TokenImportReport,
+    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
+    SignInMethod, TokenImportReport,
 };
 
 use crate::ui::Routes;
@@ -88,6 +90,6 @@ use crate::ui::Routes;
 pub fn routes(admin: &AdminService, process: Arc<dyn status_api::Process>) -> Routes {
     let authorizer = Authorizer::new(admin);
     console::routes(&authorizer)
-        .provide(process)
-        .api(api::routes().merge(api_applications::routes()).with_state(authorizer))
+        .provide(Arc::clone(&process))
+        .api(api::routes(process).merge(api_applications::routes()).with_state(authorizer))
 }

@@ -75,7 +75,7 @@ impl AdminService {
             OperationKind::AssignToken => self.assign_token(value, Some(account)).await,
             OperationKind::SetName => self.set_display_name(account, value).await,
             OperationKind::SetAddress => self.set_address(account, &parse(value, "address")?).await,
-            OperationKind::AddGroup => self.add_to_existing_group(account, &parse(value, "group")?).await,
+            OperationKind::AddGroup => self.change_groups(account, &[parse(value, "group")?], &[]).await,
             OperationKind::RemoveGroup => self.remove_from_group(account, &parse(value, "group")?).await,
             OperationKind::GrantRole => self.grant_role(account, parse(value, "role")?, fingerprint).await,
             OperationKind::RevokeRole => self.revoke_role(account).await,

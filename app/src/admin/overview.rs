@@ -3,6 +3,7 @@
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::Expect;
+use postern_core::rules::level;
 
 use super::error::Result;
 use super::service::{AdminService, has_confirmed_key};
@@ -47,7 +48,7 @@ impl AdminService {
             coverage: self.people.coverage().await?,
             not_enrolled: self.repository.load_accounts(&not_enrolled.ids).await?.iter().map(name).collect(),
             administrators: self.administrators().await?,
-            passkey_applications: catalog.applications().filter(|it| it.requirement.level == 3).count(),
+            passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
             audit_usage: self.audit.usage().await?,
             is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
         })
@@ -74,6 +75,5 @@ impl AdminService {
 
 /// Returns the display name of an account, or else its user name.
 fn name(found: &FoundAccount) -> String {
-    let account = found.user.account.as_ref();
-    account.map(|it| it.display_name.clone().unwrap_or_else(|| it.user_name.to_string())).unwrap_or_default()
+    found.user.account.as_ref().map(|account| account.name().to_owned()).unwrap_or_default()
 }

@@ -8,10 +8,11 @@ use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::{GroupName, Role, Timestamp, UserId};
 
 use super::audit::escape_formulas;
+use super::bulk::BulkAction;
 use super::error::Result;
-use super::inspect::{AccountQuery, PAGE_SIZE};
+use super::inspect::AccountQuery;
 use super::service::AdminService;
-use super::views::{AccountState, AccountSummary};
+use super::views::{AccountState, AccountSummary, PAGE_SIZE};
 use crate::users::records::strongest_factor;
 use crate::users::{AccountOrder, FoundAccount, StatusCounts};
 
@@ -41,6 +42,8 @@ pub struct ListedPerson {
     pub last_sign_in: Option<Timestamp>,
     /// `None` if the invitation was accepted or revoked.
     pub invitation_expires_at: Option<Timestamp>,
+    /// What the operator can do to this person.
+    pub actions: Vec<BulkAction>,
 }
 
 impl AdminService {
@@ -88,20 +91,22 @@ impl AdminService {
         let mut people = Vec::new();
         for (found, last_email) in accounts.iter().zip(last_emails) {
             let summary = InternalError::skip_unreadable(self.summarize(found, last_email, catalog.groups()))?;
-            people.extend(summary.map(|summary| ListedPerson::new(summary, found)));
+            people.extend(summary.map(|summary| ListedPerson::new(summary, found, self.applicable_actions(found))));
         }
         Ok(people)
     }
 }
 
 impl ListedPerson {
-    fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount) -> Self {
+    fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount, mut actions: Vec<BulkAction>) -> Self {
+        actions.retain(|action| *action != BulkAction::RemoveFromGroup || !account.groups.is_empty());
         let active = user.account.as_ref().filter(|_| !user.is_invited());
         Self {
             account,
             level: active.map(|_| strongest_factor(user).level()),
             last_sign_in: active.map(|account| account.last_sign_in),
             invitation_expires_at: user.invitation().filter(|it| !it.is_revoked).map(|it| it.expires_at),
+            actions,
         }
     }
 }

@@ -4,17 +4,16 @@ use std::net::IpAddr;
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
-use postern_core::model::{Event, EventKind, EventSource, GroupName, Network};
+use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
+use postern_core::model::{Event, EventKind, EventSource, Network};
 
 use super::diagnosis::{Circumstances, Findings};
 use super::error::{AdminRefusal, Result};
-use super::groups::{GroupView, MAX_MEMBERSHIPS};
+use super::groups::GroupView;
 use super::invitations::has_administrators_grants;
-use super::service::{AccountRef, AdminService, account_mut, record_change};
+use super::service::{AccountRef, AdminService, account_mut};
 use super::views::{AccountView, Invitation};
 use crate::applications::ApplicationAccess;
-use crate::audit::Action;
 use crate::oidc::Device;
 use crate::users::{Invitee, address_of, inviter_name};
 
@@ -83,52 +82,6 @@ impl AdminService {
         let mut user = self.find_target(SupportAccounts, account).await?.user;
         let address = address_of(&user)?.ok_or(AdminRefusal::NoAccount)?;
         self.invite(Invitee::new(address, account_mut(&mut user)?.language)).await
-    }
-
-    /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
-    ///
-    /// # Errors
-    ///
-    /// See [`Self::apply`]. The groups to join must exist.
-    pub async fn change_groups(&self, account: AccountRef<'_>, join: &[GroupName], leave: &[GroupName]) -> Result<()> {
-        let id = self.find_target(ManageAccounts, account).await?.id;
-        let mut tx = self.backend.begin();
-        loop {
-            let mut edit = self.edit(&mut tx, id).await?;
-            let catalog = self.registry.read(&mut tx).await?;
-            let groups = catalog.groups();
-            let ids = &mut account_mut(&mut edit.user)?.groups;
-            ids.retain(|id| !groups.is_deleted(*id));
-            let mut events = Vec::new();
-            for group in leave.iter().filter_map(|name| groups.find(name)) {
-                if let Some(index) = ids.iter().position(|id| *id == group.id) {
-                    ids.remove(index);
-                    events.push(self.event(Action::GroupLeft).detail(&group.name));
-                }
-            }
-            for name in join {
-                let group = groups.find(name).ok_or_else(|| AdminRefusal::NoGroup(name.clone()))?;
-                if ids.contains(&group.id) {
-                    continue;
-                }
-                if ids.len() >= MAX_MEMBERSHIPS {
-                    return Err(AdminRefusal::TooMany.into());
-                }
-                ids.push(group.id);
-                events.push(self.event(Action::GroupJoined).detail(&group.name));
-            }
-            if events.is_empty() {
-                return Ok(());
-            }
-            ids.sort();
-            for event in events {
-                record_change(&mut edit, event.into())?;
-            }
-            self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
-                return Ok(());
-            }
-        }
     }
 }
 

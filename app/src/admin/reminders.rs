@@ -1,7 +1,8 @@
 //! Asks people by email to add a second factor or a passkey.
 
 use postern_core::model::Permission::SupportAccounts;
-use postern_core::model::{FactorStrength, Refusal, Timestamp, User};
+use postern_core::model::{Refusal, Timestamp, User};
+use postern_core::rules::level;
 
 use super::error::{AdminRefusal, Result};
 use super::service::{AccountRef, AdminService, account_mut};
@@ -22,7 +23,8 @@ pub struct Reminder {
 }
 
 impl Reminder {
-    pub const SECOND_FACTOR: Self = Self { level: 2, application: None, starts_at: None };
+    pub const SECOND_FACTOR: Self = Self { level: level::SECOND_FACTOR, application: None, starts_at: None };
+    pub const PASSKEY: Self = Self { level: level::PASSKEY, application: None, starts_at: None };
 
     /// Checks that the person can sign in to add something, and lacks it.
     pub(super) fn check(&self, user: &User) -> Result<(), AdminRefusal> {
@@ -39,7 +41,7 @@ impl Reminder {
     }
 
     const fn needs_passkey(&self) -> bool {
-        self.level > FactorStrength::Code.level()
+        self.level >= level::PASSKEY
     }
 }
 

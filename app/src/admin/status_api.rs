@@ -46,11 +46,6 @@ pub trait Process: Send + Sync {
     /// Returns `None` if this process makes no scheduled backups.
     async fn backup_status(&self) -> Option<BackupStatus>;
 
-    /// Returns `false` if the last attempt to reach the mail server failed.
-    fn is_mail_up(&self) -> bool {
-        self.mail_failure().is_none()
-    }
-
     /// Returns the reason if the last attempt to reach the mail server failed: its reply, or why there was none.
     fn mail_failure(&self) -> Option<String>;
 

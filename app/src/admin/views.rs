@@ -9,8 +9,11 @@ use super::last_email::LastEmail;
 use crate::applications::{ApplicationVerdict, Groups};
 use crate::import::FileProblem;
 use crate::oidc::DeviceView;
-use crate::users::address_of;
-use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User};
+use crate::users::{FoundAccount, address_of};
+use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User, UserId};
+
+/// The number of people, groups, applications or events on a page of their list.
+pub(super) const PAGE_SIZE: usize = 50;
 
 /// The schema of [`DisplayAddress`].
 #[derive(ToSchema)]
@@ -58,6 +61,27 @@ pub struct AccountPage {
     pub total: usize,
 }
 
+/// A person whom a page mentions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedPerson {
+    pub id: UserId,
+    pub display_name: Option<String>,
+    pub user_name: String,
+}
+
+impl NamedPerson {
+    /// Returns `None` if the user has no account.
+    pub(super) fn of(FoundAccount { id, user }: &FoundAccount) -> Option<Self> {
+        let account = user.account.as_ref()?;
+        Some(Self { id: *id, display_name: account.display_name.clone(), user_name: account.user_name.to_string() })
+    }
+
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(&self.user_name)
+    }
+}
+
 /// An account in a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct AccountSummary {
@@ -92,6 +116,13 @@ pub struct AccountSummary {
     pub groups: Vec<GroupName>,
     /// The last email to the current address, or null if there was none.
     pub last_email: Option<LastEmail>,
+}
+
+impl AccountSummary {
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(&self.user_name)
+    }
 }
 
 /// The details of an account.
@@ -140,6 +171,13 @@ pub struct AccountView {
     pub older_events: usize,
     /// The last email to the current address, or null if there was none.
     pub last_email: Option<LastEmail>,
+}
+
+impl AccountView {
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(&self.user_name)
+    }
 }
 
 /// A second factor of an account.
@@ -402,13 +440,18 @@ impl InvitationReport {
         let list = |groups: &BTreeMap<String, usize>| {
             first_entries(groups.iter().map(|(group, count)| format!("{group} ({count})")), max_listed).join(", ")
         };
-        let mut lines = vec![t!(
-            "admin-invitation-report",
-            invited = invited,
-            already_invited = already_invited,
-            have_account = have_account,
-            skipped = skipped.len() - have_account
-        )];
+        let inactive = skipped.len() - have_account;
+        let mut numbers = vec![t!("admin-invitation-report", count = invited)];
+        if *already_invited > 0 {
+            numbers.push(t!("admin-invitation-report", "already-invited", count = already_invited));
+        }
+        if *have_account > 0 {
+            numbers.push(t!("admin-invitation-report", "have-account", count = have_account));
+        }
+        if inactive > 0 {
+            numbers.push(t!("admin-invitation-report", "inactive", count = inactive));
+        }
+        let mut lines = vec![numbers.join(" ")];
         if !groups.is_empty() {
             lines.push(t!("import-groups-given", groups = list(groups)));
         }

@@ -5,7 +5,7 @@
 //!
 //! | Module | Contents |
 //! |---|---|
-//! | `event`, `packed` | events, their exported form and their stored form |
+//! | `event`, `packed`, `detail` | events, their exported form and their stored form |
 //! | `chain`, `tables` | the records and their keys |
 //! | `log`, `failures` | recording events, and summarising failures |
 //! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
@@ -15,6 +15,7 @@
 mod append;
 mod backup;
 mod chain;
+pub(crate) mod detail;
 mod event;
 mod failures;
 mod filter;

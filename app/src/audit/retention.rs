@@ -7,6 +7,7 @@ use postern_core::port::{Expect, Order};
 use serde::{Deserialize, Serialize};
 
 use super::chain::{Class, Head, Segment};
+use super::detail::dropped_events;
 use super::event::{Action, Actor, first_id_at};
 use super::log::AuditLog;
 use super::tables;
@@ -178,11 +179,11 @@ impl AuditLog {
                     tx.delete(segment);
                 }
             };
-            let reason = if newest_id < self.oldest_kept_id() { "retention" } else { "lack of space" };
+            let detail = dropped_events(count, class.name(), newest_id < self.oldest_kept_id());
             let event = self.event(Action::EventsDropped, Actor::SYSTEM, None);
             delete(&mut tx);
             tx.put(&key, &head, None)?;
-            self.stage(&mut tx, event.detail(format_args!("{count} events of {}: {reason}", class.name())))?;
+            self.stage(&mut tx, event.detail(detail))?;
             match tx.commit().await {
                 Ok(_) => {}
                 Err(InternalError::Store(_)) if limit.is_store_full && !keys.is_empty() => {

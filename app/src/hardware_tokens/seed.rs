@@ -110,6 +110,14 @@ impl SeedFields<'_> {
     /// # Errors
     /// Returns a message that names the first invalid field.
     pub fn validate(self) -> Result<TokenSeed, String> {
+        self.validate_with(invalid)
+    }
+
+    /// Like [`Self::validate`], for a form that has its own labels.
+    ///
+    /// # Errors
+    /// Returns what `invalid` says about the name of the first invalid field.
+    pub fn validate_with(self, invalid: fn(&str) -> String) -> Result<TokenSeed, String> {
         let serial = self.serial.trim().to_owned();
         if !(1..=MAX_SERIAL_CHARS).contains(&serial.len()) || !serial.bytes().all(|byte| byte.is_ascii_graphic()) {
             return Err(invalid("serial"));

@@ -15,6 +15,14 @@ macro_rules! t {
     };
 }
 
+/// Like `t!`, for a message that selects its plural form by `$count`, and shows it as `$number`, such as `1,204`.
+macro_rules! t_count {
+    ($($id:literal,)+ count = $count:expr $(, $name:ident = $value:expr)*) => {{
+        let value = $count;
+        t!($($id,)+ count = value, number = $crate::i18n::number(value) $(, $name = $value)*)
+    }};
+}
+
 /// Builds a [`Message`] from a Fluent message's value and `.text` attribute. Arguments are for the attribute.
 macro_rules! message {
     ($id:literal $(, $name:ident = $value:expr)*) => {
@@ -64,8 +72,9 @@ fn load(language: Language) -> FluentLanguageLoader {
     loader
 }
 
-/// Formats a number with the language's separator between thousands (Unicode CLDR).
-pub(crate) fn number(value: usize) -> String {
+/// Formats a number with the language's separator between thousands (Unicode CLDR). It takes any unsigned type.
+pub(crate) fn number(value: impl TryInto<u64>) -> String {
+    let value = value.try_into().unwrap_or(u64::MAX);
     let separator = match current() {
         Language::English => ',',
         Language::German => '.',

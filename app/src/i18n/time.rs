@@ -58,9 +58,18 @@ pub fn rounded_duration(secs: u64) -> String {
 
 /// Formats a timeout in the largest unit that divides it at least twice, as in `60 minutes`, `12 hours` or `30 days`.
 pub fn timeout(duration: Duration) -> String {
+    in_largest_unit(duration, |days| t!("duration-timeout-days", count = days))
+}
+
+/// Like [`timeout`], for a value that stands alone. German inflects the days after a preposition.
+pub fn period(duration: Duration) -> String {
+    in_largest_unit(duration, |days| t!("duration-period-days", count = days))
+}
+
+fn in_largest_unit(duration: Duration, days: fn(u64) -> String) -> String {
     const DAY: u64 = 24 * 60;
     match duration.as_secs() / 60 {
-        minutes if minutes > DAY && minutes.is_multiple_of(DAY) => t!("duration-timeout-days", count = minutes / DAY),
+        minutes if minutes > DAY && minutes.is_multiple_of(DAY) => days(minutes / DAY),
         minutes if minutes > 60 && minutes.is_multiple_of(60) => t!("duration-hours", count = minutes / 60),
         minutes => t!("duration-minutes", count = minutes),
     }
@@ -133,6 +142,12 @@ mod tests {
     fn timeouts_are_not_rounded_to_a_larger_unit() {
         let texts = [60, 90, 720, 1440, 2160, 43_200].map(|minutes| timeout(Duration::from_mins(minutes)));
         assert_eq!(texts, ["60 minutes", "90 minutes", "12 hours", "24 hours", "36 hours", "30 days"]);
+    }
+
+    #[test]
+    fn german_days_are_inflected_only_in_a_timeout() {
+        let month = Duration::from_hours(30 * 24);
+        assert_eq!(with_language(Language::German, || [timeout(month), period(month)]), ["30 Tagen", "30 Tage"]);
     }
 
     #[test]

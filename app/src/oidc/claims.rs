@@ -29,7 +29,7 @@ pub(super) fn about(id: UserId, user: &User, groups: &Groups, scopes: &Scopes) -
     add("sub", json!(id));
     let Some(account) = &user.account else { return Ok(claims) };
     if scopes.contains(&Scope::Profile) {
-        add("name", json!(account.display_name.as_deref().unwrap_or(account.user_name.as_str())));
+        add("name", json!(account.name()));
         add("preferred_username", json!(account.user_name));
     }
     if scopes.contains(&Scope::Email)

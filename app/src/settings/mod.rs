@@ -68,7 +68,7 @@ crate::settings! {
         /// Rate limit for emails per network and hour: 1 to 10000. An IPv6 /48 gets ten times that.
         pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
         /// Global rate limit for emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
-        /// before are exempt. Invitations and reminders are counted apart.
+        /// before are exempt. Invitations and reminders wait while half of it is used.
         pub emails_per_hour: Option<u32> =
             setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
     }

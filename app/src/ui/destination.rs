@@ -14,13 +14,15 @@ pub enum Destination {
     Authorization(PendingAuthorization),
     /// A page that leads on to another destination.
     Via(Page, Box<Self>),
+    /// A page and its query string, which is URL-encoded.
+    PageWithQuery(Page, String),
 }
 
 impl Destination {
     /// Returns the portal page to continue on.
     pub const fn page(&self) -> Page {
         match self {
-            Self::Page(page) | Self::Via(page, _) => *page,
+            Self::Page(page) | Self::Via(page, _) | Self::PageWithQuery(page, _) => *page,
             Self::Application(_) => Page::Gate,
             Self::Authorization(_) => Page::Authorization,
         }

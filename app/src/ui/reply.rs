@@ -165,9 +165,12 @@ impl IntoResponse for Reply {
     }
 }
 
-/// Redirects to the sign-in page, which then continues on `page`.
-pub fn sign_in_first(site: &Site, page: Page) -> Reply {
-    let address = ReturnAddress::new(site, Destination::Page(page));
+/// Redirects to the sign-in page, which then continues on `page`. `query` is URL-encoded, and may be empty. If it is
+/// too long for a return address, the account's page follows instead.
+pub fn sign_in_first(site: &Site, page: Page, query: &str) -> Reply {
+    let destination =
+        if query.is_empty() { Destination::Page(page) } else { Destination::PageWithQuery(page, query.to_owned()) };
+    let address = ReturnAddress::new(site, destination);
     Reply::redirect_to(&address.map_or_else(|_| Page::SignIn.to_string(), |it| it.append_to(Page::SignIn.path())))
 }
 

@@ -53,8 +53,14 @@ impl ReturnAddress {
         self.destination.page()
     }
 
-    /// Appends the address to a URL, unless the URL is external, is the destination or has an address already.
+    /// Appends the address to a URL, unless the URL is external, is the destination or has an address already. The
+    /// path of a destination that has a query string gets that instead.
     pub fn append_to(&self, url: &str) -> String {
+        if let Destination::PageWithQuery(page, query) = &self.destination
+            && page.path() == url
+        {
+            return page.with_query(query);
+        }
         let parameter = format!("{RETURN_PARAMETER}={}", self.token);
         let is_destination = matches!(self.destination, Destination::Page(page) if page.path() == url);
         let has_address = ['?', '&'].iter().any(|separator| url.contains(&format!("{separator}{RETURN_PARAMETER}=")));
@@ -99,7 +105,7 @@ pub struct ReturnApplication {
 pub fn return_application() -> Option<ReturnApplication> {
     let address = ReturnAddress::current()?;
     let (name, host) = match &address.destination {
-        Destination::Page(_) | Destination::Via(..) => return None,
+        Destination::Page(_) | Destination::PageWithQuery(..) | Destination::Via(..) => return None,
         Destination::Application(request) => {
             let host = request.url.parse::<Target>().ok()?.host().to_owned();
             (request.name.clone().unwrap_or_else(|| host.clone()), Some(host))

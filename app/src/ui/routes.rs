@@ -361,7 +361,7 @@ impl<H> Endpoint<H> {
             NoSession::Failed(error) => error_reply(&error, site, target),
         })?;
         match (self.after_sign_in, &session.state) {
-            (Some(page), None) => Err(sign_in_first(site, page)),
+            (Some(page), None) => Err(sign_in_first(site, page, "")),
             // Until it has enrolled a required factor, an account can use nothing else.
             (Some(_), Some(state)) if state.must_enrol && !self.is_for_enrolment => Err(enrol_first()),
             _ => Ok(Some(session)),

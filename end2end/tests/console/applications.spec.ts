@@ -51,7 +51,7 @@ test("protect an application behind the proxy", async ({ adminConsole: admin }) 
   await expect(ada.page.getByRole("main")).toContainText("staff");
   await admin.click(admin.link("Overview"));
   await expect(admin.main.getByText("Connected")).toBeVisible();
-  await expect(admin.main.getByRole("listitem").filter({ hasText: ADMINISTRATOR.name })).toContainText("Not admitted");
+  await expect(admin.main.getByRole("listitem").filter({ hasText: ADMINISTRATOR.name })).toContainText("Not allowed");
 });
 
 test("add an application with OpenID Connect", async ({ adminConsole: admin }) => {
@@ -61,7 +61,7 @@ test("add an application with OpenID Connect", async ({ adminConsole: admin }) =
     await admin.click(admin.link("OpenID Connect"));
     await admin.main.getByLabel("Name").fill("Forge");
     await admin.main.getByLabel("Redirect URIs").fill(CALLBACK);
-    await admin.main.getByRole("checkbox", { name: "Every account" }).check();
+    await admin.main.getByRole("checkbox", { name: "Everyone with an account" }).check();
     await admin.click(admin.button("Add application"));
   });
 

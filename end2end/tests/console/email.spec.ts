@@ -26,7 +26,7 @@ test("a test email from the settings arrives, and says why not while the mail se
   const { mail } = admin.company;
   await admin.task(async () => {
     await admin.click(admin.section("Settings"));
-    await admin.main.getByLabel("Recipient").fill("postmaster@example.org");
+    await admin.main.getByLabel("Email address").fill("postmaster@example.org");
     await admin.click(admin.button("Send test email"));
   });
   await expect(admin.main).toContainText("The mail server accepted a test email to postmaster@example.org");

@@ -18,7 +18,7 @@ export const auditScenarios: Record<string, ConsoleScenario> = {
     await checkpoint("console-audit-export");
     await admin.go("/audit?since=2020-01-01&until=2020-01-31");
     await checkpoint("console-audit-no-match");
-    await admin.go("/audit?until=never");
+    await admin.go("/audit?until=20266-01-31");
     await checkpoint("console-audit-invalid");
     await admin.submit("audit/verify");
     await checkpoint("console-audit-verified");

@@ -80,7 +80,8 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Some(address) = app.metrics_address {
         tracing::info!(%address, "serving metrics");
     }
-    let commands = super::operator::listen(config, Arc::clone(&app.services), app.shutdown_token().cancelled_owned());
+    let stop = app.shutdown_token().cancelled_owned();
+    let commands = super::operator::listen(config, Arc::clone(&app.services), Arc::clone(&app.health.mail), stop);
     let store = app.store.store();
     let lease = if store::is_shared(config) { Some(InstanceLease::acquire(store).await) } else { None };
     let address = socket.local_addr()?;

@@ -43,6 +43,12 @@ impl MailHealth {
         self.lock().is_up()
     }
 
+    /// Returns why mail does not work, or `None` if it does.
+    pub fn failure(&self) -> Option<String> {
+        let state = self.state();
+        if state.is_up() { None } else { state.last_failure.map(|(_, reason)| reason) }
+    }
+
     pub(super) fn record_success(&self, now: Timestamp) {
         let mut state = self.lock();
         state.last_success = Some(now);

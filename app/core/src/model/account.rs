@@ -205,6 +205,11 @@ impl Account {
         }
     }
 
+    /// Returns the display name, or else the user name.
+    pub fn name(&self) -> &str {
+        self.display_name.as_deref().unwrap_or(self.user_name.as_str())
+    }
+
     /// Returns whether the account is exempt from expiry when it is unused.
     pub const fn is_permanent(&self) -> bool {
         self.disabled_at.is_some() || self.role.is_some()

@@ -60,6 +60,11 @@ impl Timestamp {
         self.to_datetime().format(&Rfc3339).unwrap_or_default()
     }
 
+    /// Returns the day in UTC, in the form `2027-01-15`.
+    pub fn iso_day(self) -> String {
+        self.to_datetime().date().to_string()
+    }
+
     /// Returns the time in the form `15 January 2027, 08:00 UTC`.
     pub fn human_readable(self) -> String {
         let at = self.to_datetime();

@@ -4,6 +4,13 @@ use serde::{Deserialize, Serialize};
 
 use crate::model::{FactorStrength, Proof};
 
+/// The level that an email code gives.
+pub const EMAIL_CODE: u8 = FactorStrength::Mail.level();
+/// The level that any second factor gives.
+pub const SECOND_FACTOR: u8 = FactorStrength::Code.level();
+/// The level that a passkey or a security key gives.
+pub const PASSKEY: u8 = FactorStrength::Key.level();
+
 /// An authentication level, from 0 (unauthenticated) to 3 (phishing-resistant).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Level(u8);

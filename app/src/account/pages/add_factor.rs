@@ -73,7 +73,7 @@ async fn load_page() -> UiResult {
     let state = request.state().await?;
     // The link in a reminder leads here.
     if state.account().is_none() && query(RETURN_PARAMETER).is_none() {
-        return Ok(sign_in_first(&site(), page));
+        return Ok(sign_in_first(&site(), page, ""));
     }
     state.account().ok_or(Refusal::NoSession)?;
     let Some((reason, minimum)) = find_reason(&accounts, &state, page).await? else {

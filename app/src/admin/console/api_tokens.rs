@@ -3,10 +3,10 @@
 use postern_core::model::{AdminToken, Permission};
 
 use super::components::{
-    Banner, Checkbox, Column, Confirmation, ConsolePage, CopyValue, Empty, Fieldset, Form, Panel, Place, SCRIPTS,
-    Select, Table, Tags, url,
+    Banner, Checkbox, Column, Confirmation, ConsolePage, CopyValue, EmptyState, Fieldset, FormPanel, Panel, Place,
+    SCRIPTS, Select, Table, Tags, url,
 };
-use super::{Frame, action_summary, authorize, done, load};
+use super::{Frame, action_summary, authorize, done, load, requested_id};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, NewAdminToken, Result};
 use crate::ui::path::API_REFERENCE;
@@ -38,12 +38,12 @@ async fn load_list(admin: AdminService, frame: Frame) -> Result<Reply> {
 
 async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.token_owner()?;
-    Ok(Reply::page(t!("console-new-api-token"), SCRIPTS, new_view(frame)))
+    Ok(Reply::page(t!("console-create-api-token"), SCRIPTS, new_view(frame)))
 }
 
 async fn load_revoke(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.token_owner()?;
-    let token = own_token(&query("id").unwrap_or_default()).await?;
+    let token = own_token(&requested_id()).await?;
     Ok(Reply::page(t!("console-revoke-api-token"), SCRIPTS, revoke_view(frame, &token)))
 }
 
@@ -94,17 +94,17 @@ async fn summarize_revoke(form: Revoke) -> UiResult<ActionSummary> {
 }
 
 /// `tokens` is `None` for the demo's administrator, who has no account.
-fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
+pub fn list_view(frame: Frame, tokens: Option<Vec<AdminToken>>) -> AnyView {
     let create = tokens
         .is_some()
-        .then(|| view! { <ButtonLink label=t!("console-new-api-token") href=NEW.path() icon=IconName::Plus /> });
+        .then(|| view! { <ButtonLink label=t!("console-create-api-token") href=NEW.path() icon=IconName::Plus /> });
     let actions = view! {
         <ButtonLink label=t!("console-api-reference") href=API_REFERENCE kind=Kind::Outlined />
         {create}
     }
     .into_any();
     let empty =
-        |text: String| view! { <Empty icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
+        |text: String| view! { <EmptyState icon=IconName::Code title=t!("console-no-api-tokens") text /> }.into_any();
     let content = match tokens {
         None => empty(t!("console-api-tokens-demo")),
         Some(tokens) if tokens.is_empty() => empty(t!("console-api-tokens-intro")),
@@ -122,7 +122,7 @@ fn table(frame: &Frame, tokens: Vec<AdminToken>) -> AnyView {
     ];
     let row = |token: AdminToken| {
         let label = t!("console-revoke-api-token", "short");
-        let described = format!("{label}: {}", token.name);
+        let described = t!("console-action-on", action = label.as_str(), name = token.name.as_str());
         let href = url(REVOKE, &[("id", &token.id.to_string())]);
         let expiry = if token.expires_at <= frame.now {
             view! { <Badge text=t!("console-api-token-expired") /> }.into_any()
@@ -145,7 +145,7 @@ fn scopes(token: &AdminToken) -> AnyView {
     view! { <Tags names /> }.into_any()
 }
 
-fn new_view(frame: Frame) -> AnyView {
+pub fn new_view(frame: Frame) -> AnyView {
     let checkbox = |permission: &Permission| {
         let name = field!(Create.scope);
         let scope = permission.scope();
@@ -154,8 +154,8 @@ fn new_view(frame: Frame) -> AnyView {
     };
     let checkboxes: Vec<_> = frame.permissions.iter().map(checkbox).collect();
     let options = LIFETIMES.map(|days| (days.to_string(), t!("console-api-token-days", count = days))).into();
-    let chosen = frame.flash.echoed(field!(Create.days)).map_or_else(|| DEFAULT_LIFETIME.to_string(), str::to_owned);
-    let value = frame.echoed(Create::PATH, field!(Create.name));
+    let chosen = frame.entered(Create::PATH, field!(Create.days), &DEFAULT_LIFETIME.to_string());
+    let value = frame.entered(Create::PATH, field!(Create.name), "");
     let hint = t!("console-api-token-name-hint");
     let fields = view! {
         <TextField label=t!("console-name") name=field!(Create.name) value hint autocomplete="off" />
@@ -164,10 +164,8 @@ fn new_view(frame: Frame) -> AnyView {
     }
     .into_any();
     view! {
-        <ConsolePage frame title=t!("console-new-api-token")>
-            <Panel is_narrow=true is_padded=true>
-                <Form action=Create::PATH label=t!("console-create-api-token") cancel=LIST.path()>{fields}</Form>
-            </Panel>
+        <ConsolePage frame title=t!("console-create-api-token")>
+            <FormPanel action=Create::PATH label=t!("console-create-api-token") cancel=LIST.path()>{fields}</FormPanel>
         </ConsolePage>
     }
     .into_any()
@@ -183,7 +181,7 @@ fn describe_scope(permission: Permission) -> String {
     }
 }
 
-fn created_view(frame: Frame, secret: String) -> AnyView {
+pub fn created_view(frame: Frame, secret: String) -> AnyView {
     view! {
         <ConsolePage frame title=t!("console-api-token-created")>
             <Panel is_narrow=true is_padded=true>
@@ -196,7 +194,7 @@ fn created_view(frame: Frame, secret: String) -> AnyView {
     .into_any()
 }
 
-fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
+pub fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
     let title = t!("console-revoke-api-token", "question", name = token.name.as_str());
     let hidden = vec![(field!(Revoke.token), token.id.to_string())];
     let scopes = scopes(token);
@@ -209,24 +207,4 @@ fn revoke_view(frame: Frame, token: &AdminToken) -> AnyView {
         </ConsolePage>
     }
     .into_any()
-}
-
-#[cfg(test)]
-pub fn samples(samples: &mut crate::ui::samples::Samples, frame: &dyn Fn(Page, postern_core::model::Role) -> Frame) {
-    use postern_core::model::{AdminTokenValue, AppPasswordValue, Role};
-
-    let frame = |page| frame(page, Role::Administrator);
-    let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
-    let token = |name: &str, expires_at| {
-        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), expires_at)
-    };
-    let now = frame(LIST).now;
-    let valid = token("Reports", now + std::time::Duration::from_hours(48));
-    let tokens = vec![valid.clone(), token("Old script", now)];
-    samples.add("console-api-tokens", LIST, || list_view(frame(LIST), Some(tokens)));
-    samples.add("console-api-tokens-empty", LIST, || list_view(frame(LIST), Some(Vec::new())));
-    samples.add("console-api-tokens-demo", LIST, || list_view(frame(LIST), None));
-    samples.add("console-api-token-new", NEW, || new_view(frame(NEW)));
-    samples.add("console-api-token-created", NEW, || created_view(frame(NEW), value.to_text().expose().clone()));
-    samples.add("console-api-token-revoke", REVOKE, || revoke_view(frame(REVOKE), &valid));
 }

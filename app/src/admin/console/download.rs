@@ -22,8 +22,11 @@ pub async fn download<F: Future<Output = Result<Response>>>(
         Err(NoSession::Missing | NoSession::SignedOut) => return Redirect::to(page).into_response(),
         Err(NoSession::Failed(error)) => return error_reply(&error, site, path).into_response(),
     };
-    let admin = authorize_session(authorizer, &session.context, session.state.as_deref()).await;
-    match async { file(admin?).await }.await {
+    let response = match authorize_session(authorizer, &session.context, session.state.as_deref()).await {
+        Ok(admin) => file(admin).await,
+        Err(error) => Err(error),
+    };
+    match response {
         Ok(response) => response,
         Err(UseCaseError::Refused(_)) => Redirect::to(page).into_response(),
         Err(UseCaseError::InternalError(error)) => error_reply(&error.into(), site, path).into_response(),

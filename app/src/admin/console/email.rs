@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
 
-use super::components::{Form, Section, Status, When};
+use super::components::{Form, Section, Status, TimeOrNever};
 use super::{Frame, action_summary, authorize, describe_account, done};
 use crate::admin::operation::parse;
 use crate::admin::status_api::Process;
@@ -29,7 +29,7 @@ async fn test_address(address: Input) -> UiResult {
 
 async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
     let to: EmailAddress = parse(form.address.text(), "address")?;
-    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-test-email-to"), to.to_punycode()))
+    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), to.to_punycode()))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
@@ -43,7 +43,7 @@ async fn test_person(id: Input) -> UiResult {
 
 async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
     let account = authorize().await?.account(&form.id.text()).await?;
-    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-test-email-to"), describe_account(&account)))
+    Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), describe_account(&account)))
 }
 
 async fn send_test(admin: &AdminService, to: &EmailAddress, page: Page) -> UiResult {
@@ -58,11 +58,11 @@ async fn send_test(admin: &AdminService, to: &EmailAddress, page: Page) -> UiRes
 /// The section "Test email" of the settings page. `own_address` is filled in.
 pub fn test_email_section(frame: &Frame, own_address: &str) -> AnyView {
     let name = field!(TestAddress.address);
-    let value = frame.flash.echoed(name).unwrap_or(own_address).to_owned();
+    let value = frame.entered(TestAddress::PATH, name, own_address);
     view! {
         <Section title=t!("console-email-kind", "test")>
             <Form action=TestAddress::PATH label=t!("console-test-email-send")>
-                <TextField name label=t!("console-test-email-to") value inputmode="email" />
+                <TextField name label=t!("console-email-address") value inputmode="email" />
             </Form>
         </Section>
     }
@@ -125,7 +125,7 @@ fn details(LastEmail { kind, status, at, reply }: &LastEmail, now: Timestamp) ->
         if *status == EmailStatus::Sent { (Tone::Positive, IconName::Check) } else { appearance(*status) };
     view! {
         <div class="last-email">
-            <p>{kind}" · "<When at=at.clone() now /></p>
+            <p>{kind}" · "<TimeOrNever at=at.clone() now /></p>
             <p><Status tone icon text /></p>
             {reply.clone().map(server_reply)}
         </div>

@@ -1,4 +1,7 @@
 //! The admin console, `/admin`. Pages show only what their operator may do, and the use cases check it again.
+//!
+//! A file with one page has `load_page`, which reads what the page needs, and `view`, which renders it. A file with
+//! several names them `load_*` and `*_view`. The nearest `samples.rs` renders each view with fixture data.
 
 mod api_tokens;
 mod applications;
@@ -8,10 +11,12 @@ mod download;
 mod email;
 mod groups;
 mod hardware_tokens;
+mod health;
 mod no_access;
 mod overview;
 mod people;
 mod person;
+mod refusal;
 #[cfg(test)]
 pub mod samples;
 mod settings;
@@ -45,7 +50,8 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
         settings::routes(),
         api_tokens::routes(),
     ]);
-    if authorizer.is_demo() { routes.form::<EnterDemo>(Page::Admin, &[]) } else { routes }.provide(authorizer.clone())
+    let routes = if authorizer.is_demo() { routes.form::<EnterDemo>(Page::Admin, &[]) } else { routes };
+    routes.provide(authorizer.clone())
 }
 
 /// What every page of the console is rendered with.
@@ -97,12 +103,17 @@ impl Frame {
         self.permissions.contains(&permission)
     }
 
-    /// Returns what was entered in a field of the form at `path`, if that form was refused.
-    pub fn echoed(&self, path: &str, field: &str) -> String {
-        self.flash.echoed(field).filter(|_| self.flash.is_from(path)).unwrap_or_default().to_owned()
+    /// Returns whether the operator may use a permission on a person who has a role or none.
+    pub fn may_change(&self, has_role: bool, permission: Permission) -> bool {
+        permissions_to_change(has_role, permission).all(|permission| self.has(permission))
     }
 
-    /// Shows a refusal of the page's own query like that of a form, and returns an empty result instead.
+    /// Returns what was entered in a field of the form with the path `form` if it was refused, or else `current`.
+    pub fn entered(&self, form: &str, field: &str, current: &str) -> String {
+        self.flash.echoed(field).filter(|_| self.flash.is_from(form)).unwrap_or(current).to_owned()
+    }
+
+    /// Shows a refusal of the page's own query like that of a form, and returns `None` instead.
     pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
         match result {
             Err(UseCaseError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
@@ -112,6 +123,19 @@ impl Frame {
             result => result.map(Some),
         }
     }
+}
+
+/// Returns what it takes to use a permission on a person. The use cases enforce it.
+fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterator<Item = Permission> {
+    has_role.then_some(Permission::ManageRoles).into_iter().chain([permission])
+}
+
+/// Like [`Frame::may_change`], but fails as [`AdminService::require`] does.
+fn require_to_change(admin: &AdminService, has_role: bool, permission: Permission) -> Result<()> {
+    for permission in permissions_to_change(has_role, permission) {
+        admin.require(permission)?;
+    }
+    Ok(())
 }
 
 /// Authorises a session by its role or, in the demo, by its note.
@@ -150,7 +174,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: impl FnOnce(A
         let frame = Frame { flash, ..Frame::load(&admin, page).await? };
         match load(admin, frame.clone()).await {
             Err(UseCaseError::Refused(refusal)) if !matches!(refusal, AdminRefusal::Shared(Refusal::StepUp { .. })) => {
-                Ok(no_access::refused_page(frame, &refusal))
+                Ok(no_access::refusal_reply(frame, &refusal))
             }
             reply => reply,
         }
@@ -163,7 +187,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: impl FnOnce(A
             Ok(handle_refusal(&request, form, refusal.into()).await?)
         }
         Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
-            Ok(sign_in_first(&site, page))
+            Ok(sign_in_first(&site, page, &query_string()))
         }
         Err(UseCaseError::Refused(_)) => {
             let state = request.state().await?;
@@ -180,13 +204,18 @@ fn is_about_another_object(flash: &FlashMessage) -> bool {
     matches!((flash.echoed("id"), query("id")), (Some(echoed), Some(requested)) if echoed != requested)
 }
 
+/// Returns the parameter `id` of the page that is being loaded.
+fn requested_id() -> String {
+    query("id").unwrap_or_default()
+}
+
 /// Returns the query string of the page that is being rendered.
 fn query_string() -> String {
     with_context(|parts: &Parts| parts.uri.query().map(str::to_owned)).flatten().unwrap_or_default()
 }
 
 /// How many entries of each list the summary of an import shows. It has to fit into a flash message.
-const MAX_LISTED: usize = 40;
+const IMPORT_SUMMARY_LIMIT: usize = 40;
 
 /// Redirects to a page, which says what a form has done. Further lines of `text` are shown as a list.
 fn done(page: Page, text: String) -> Reply {

@@ -10,7 +10,7 @@ use crate::ui::prelude::*;
 use crate::users::SessionState;
 
 /// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
-pub fn refused_page(frame: Frame, refusal: &AdminRefusal) -> Reply {
+pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
         AdminRefusal::Forbidden => message!("admin-no-access"),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
@@ -18,7 +18,7 @@ pub fn refused_page(frame: Frame, refusal: &AdminRefusal) -> Reply {
     Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(refusal.to_problem().status())
 }
 
-fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
+pub fn refused_view(frame: Frame, Message { title, text }: Message) -> AnyView {
     view! {
         <ConsolePage frame title>
             <p>{text}</p>
@@ -38,7 +38,7 @@ pub fn no_access_view(state: &SessionState, demo_form: Option<&'static str>) -> 
 }
 
 /// `keys` are the names and fingerprints of the keys that this session has used.
-fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>) -> AnyView {
+pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>) -> AnyView {
     let fact = |(name, fingerprint): (String, String)| {
         view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{fingerprint}</code></Fact> }
     };
@@ -56,7 +56,7 @@ fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static str>)
     card(IconName::Key, message!("admin-key-needed"), content.into_any())
 }
 
-fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
+pub fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
     let Some(action) = demo_form else {
         let back = view! { <ButtonLink label=t!("console-your-applications") href=Page::Account.path() /> };
         return card(IconName::Lock, message!("admin-no-access"), back.into_any());
@@ -72,15 +72,4 @@ fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
 
 fn card(icon: IconName, Message { title, text }: Message, content: AnyView) -> AnyView {
     view! { <CardPage><Emblem icon /><Heading title lede=text />{content}</CardPage> }.into_any()
-}
-
-#[cfg(test)]
-pub fn samples(samples: &mut crate::ui::samples::Samples, frame: &dyn Fn(Page, postern_core::model::Role) -> Frame) {
-    let keys = || vec![("YubiKey".into(), "1A2B-3C4D".into())];
-    samples.add("admin-key-needed", Page::Admin, || key_needed_view(keys(), None));
-    samples.add("admin-no-role", Page::Admin, || no_role_view(None));
-    samples.add("admin-demo", Page::Admin, || no_role_view(Some("/forms/admin/demo")));
-    samples.add("admin-forbidden", Page::AdminAudit, || {
-        refused_view(frame(Page::AdminAudit, postern_core::model::Role::HelpDesk), message!("admin-no-access"))
-    });
 }

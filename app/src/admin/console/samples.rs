@@ -1,9 +1,19 @@
 //! The console's pages with fixture data.
 
-use postern_core::model::{DisplayAddress, EmailAddress, Role};
+use std::time::Duration;
 
-use super::{Frame, api_tokens, applications, audit, hardware_tokens, overview};
-use crate::admin::{AccountState, AccountSummary};
+use postern_core::model::{
+    AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
+};
+
+use super::health::Health;
+use super::{
+    Frame, Totals, api_tokens, applications, audit, groups, hardware_tokens, no_access, overview, people, person,
+    settings,
+};
+use crate::admin::status_api::{MailServer, StoreStatus};
+use crate::admin::{AccountState, AccountSummary, MailStatus};
+use crate::settings::Settings;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 
@@ -14,18 +24,75 @@ pub fn samples(samples: &mut Samples) {
         flash: FlashMessage::default(),
         now: at(),
         role: Some(role),
-        totals: super::Totals { people: 52, groups: 3, applications: 2 },
+        totals: Totals { people: 52, groups: 3, applications: 2 },
     };
     applications::samples(samples, &frame);
     overview::samples::samples(samples, &frame);
-    super::people::samples::samples(samples, &frame);
-    super::groups::samples::samples(samples, &frame);
+    people::samples::samples(samples, &frame);
+    groups::samples::samples(samples, &frame);
     hardware_tokens::samples::samples(samples, &frame);
-    api_tokens::samples(samples, &frame);
-    super::no_access::samples(samples, &frame);
-    super::settings::samples(samples, &frame(Page::AdminSettings, Role::Administrator));
+    api_token_samples(samples, &frame);
+    no_access_samples(samples, &frame);
+    settings_samples(samples, &frame(Page::AdminSettings, Role::Administrator));
     audit::samples(samples, &frame(Page::AdminAudit, Role::Auditor));
-    super::person::samples(samples, &frame);
+    person::samples(samples, &frame);
+}
+
+fn api_token_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let frame = |page| frame(page, Role::Administrator);
+    let value = AdminTokenValue(AppPasswordValue::new([1; 16].into(), [2; 16].into(), [3; 16]));
+    let token = |name: &str, expires_at| {
+        AdminToken::new(&value, name.to_owned(), vec![Permission::ReadAuditLog], [4; 16].into(), expires_at)
+    };
+    let now = frame(Page::AdminApiTokens).now;
+    let valid = token("Reports", now + Duration::from_hours(48));
+    let tokens = vec![valid.clone(), token("Old script", now)];
+    samples.add("console-api-tokens", Page::AdminApiTokens, || {
+        api_tokens::list_view(frame(Page::AdminApiTokens), Some(tokens))
+    });
+    samples.add("console-api-tokens-empty", Page::AdminApiTokens, || {
+        api_tokens::list_view(frame(Page::AdminApiTokens), Some(Vec::new()))
+    });
+    samples.add("console-api-tokens-demo", Page::AdminApiTokens, || {
+        api_tokens::list_view(frame(Page::AdminApiTokens), None)
+    });
+    samples
+        .add("console-api-token-new", Page::AdminNewApiToken, || api_tokens::new_view(frame(Page::AdminNewApiToken)));
+    samples.add("console-api-token-created", Page::AdminNewApiToken, || {
+        api_tokens::created_view(frame(Page::AdminNewApiToken), value.to_text().expose().clone())
+    });
+    samples.add("console-api-token-revoke", Page::AdminRevokeApiToken, || {
+        api_tokens::revoke_view(frame(Page::AdminRevokeApiToken), &valid)
+    });
+}
+
+fn no_access_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
+    let keys = || vec![("YubiKey".into(), "1A2B-3C4D".into())];
+    samples.add("admin-key-needed", Page::Admin, || no_access::key_needed_view(keys(), None));
+    samples.add("admin-no-role", Page::Admin, || no_access::no_role_view(None));
+    samples.add("admin-demo", Page::Admin, || no_access::no_role_view(Some("/forms/admin/demo")));
+    samples.add("admin-forbidden", Page::AdminAudit, || {
+        no_access::refused_view(frame(Page::AdminAudit, Role::HelpDesk), message!("admin-no-access"))
+    });
+}
+
+fn settings_samples(samples: &mut Samples, frame: &Frame) {
+    let earlier = Some(frame.now - Duration::from_mins(4));
+    let used = || Health { mail: MailStatus { last_sent_at: earlier, tested_at: earlier }, ..healthy() };
+    let failure = "mail server mail.example.org:465 (smtp.url) timed out after 20 s".to_owned();
+    let mail_down = Health { mail_failure: Some(failure), ..used() };
+    let demo = Health { mail_server: None, ..used() };
+    for (name, health) in [("", used()), ("-mail-down", mail_down), ("-demo", demo)] {
+        samples.add(format!("admin-settings{name}"), frame.page, || {
+            settings::view(frame.clone(), &Settings::default(), &health, "ada@example.org", false)
+        });
+    }
+}
+
+pub(super) fn healthy() -> Health {
+    let server = MailServer { address: "mail.example.org:465".to_owned(), sender: "mfa@example.org".to_owned() };
+    let store = StoreStatus { is_shared: true, version: Some("7.0.15".to_owned()), is_up: true };
+    Health { store, mail_server: Some(server), mail_failure: None, mail: MailStatus::default() }
 }
 
 fn address() -> DisplayAddress {

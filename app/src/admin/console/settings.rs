@@ -8,8 +8,9 @@ use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
 use super::components::{Columns, ConsolePage, Panel, SCRIPTS, Section, Status};
 use super::email::{server_reply, test_email_section};
+use super::health::Health;
 use super::{Frame, load};
-use crate::admin::status_api::{MailServer, Process, StoreStatus};
+use crate::admin::status_api::{MailServer, Process};
 use crate::admin::{AdminService, MailStatus, Result};
 use crate::i18n::{self, time};
 use crate::settings::Settings;
@@ -22,28 +23,17 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-/// The store and the mail server, as this instance sees them.
-struct Health {
-    store: StoreStatus,
-    mail_server: Option<MailServer>,
-    mail_failure: Option<String>,
-    mail: MailStatus,
-}
-
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let (request, process) = context::<Arc<dyn Process>>()?;
-    let health = Health {
-        mail: admin.mail_status().await?,
-        store: process.store_status().await,
-        mail_server: process.mail_server(),
-        mail_failure: process.mail_failure(),
-    };
+    let health = Health::load(&admin, process.as_ref()).await?;
     let own_address = if request.context.is_signed_in() { address_of(request.state().await?.user())? } else { None };
     let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();
-    Ok(Reply::page(t!("console-settings"), SCRIPTS, view(frame, &admin.backend.settings, health, &own_address)))
+    let has_backups = process.backup_status().await.is_some();
+    let view = view(frame, &admin.backend.settings, &health, &own_address, has_backups);
+    Ok(Reply::page(t!("console-settings"), SCRIPTS, view))
 }
 
-fn view(frame: Frame, settings: &Settings, health: Health, own_address: &str) -> AnyView {
+pub fn view(frame: Frame, settings: &Settings, health: &Health, own_address: &str, has_backups: bool) -> AnyView {
     let panels = vec![
         panel(t!("console-settings-portal"), portal(settings)),
         panel(t!("console-settings-email"), email(settings, health.mail_server.as_ref())),
@@ -53,7 +43,8 @@ fn view(frame: Frame, settings: &Settings, health: Health, own_address: &str) ->
         panel(t!("console-settings-features"), features(settings)),
     ];
     let test = frame.has(Permission::SupportAccounts).then(|| test_email_section(&frame, own_address));
-    let side = (mail_section(&health, frame.now), test, store_section(health.store)).into_any();
+    let backups = (!has_backups).then(backups_section);
+    let side = (mail_section(health, frame.now), test, store_section(health), backups).into_any();
     let lede = t!("console-settings-intro").into_any();
     view! {
         <ConsolePage frame title=t!("console-settings") lede>
@@ -65,11 +56,9 @@ fn view(frame: Frame, settings: &Settings, health: Health, own_address: &str) ->
 
 fn mail_section(health: &Health, now: Timestamp) -> AnyView {
     let MailStatus { last_sent_at, tested_at } = health.mail;
-    let (tone, icon, text) = match (&health.mail_server, &health.mail_failure, last_sent_at) {
-        (None, ..) => (Tone::Neutral, IconName::Mail, t!("console-settings-mail-state", "demo")),
-        (_, Some(_), _) => (Tone::Negative, IconName::Warning, t!("console-settings-mail-state", "failing")),
-        (_, None, Some(_)) => (Tone::Positive, IconName::Check, t!("console-settings-working")),
-        (_, None, None) => (Tone::Neutral, IconName::Mail, t!("console-settings-mail-state")),
+    let status = match health.mail_server {
+        Some(_) => health.mail_status(),
+        None => view! { <Status icon=IconName::Mail text=t!("console-settings-demo-mail") /> }.into_any(),
     };
     let failure = health.mail_failure.clone().map(server_reply);
     let times = [(t!("console-settings-last-sent"), last_sent_at), (t!("console-settings-last-test"), tested_at)];
@@ -79,7 +68,7 @@ fn mail_section(health: &Health, now: Timestamp) -> AnyView {
     let times = (!times.is_empty()).then(|| view! { <Facts>{times}</Facts> });
     view! {
         <Section title=t!("console-settings-mail-server")>
-            <p><Status tone icon text /></p>
+            <p>{status}</p>
             {failure}
             {times}
         </Section>
@@ -87,18 +76,23 @@ fn mail_section(health: &Health, now: Timestamp) -> AnyView {
     .into_any()
 }
 
-fn store_section(StoreStatus { is_shared, version, is_up }: StoreStatus) -> AnyView {
-    let (tone, icon, text) = if is_up {
-        (Tone::Positive, IconName::Check, t!("console-settings-working"))
-    } else {
-        (Tone::Negative, IconName::Warning, t!("console-settings-store", "down"))
-    };
-    let kind = if is_shared { "Redis".to_owned() } else { t!("console-settings-store", "embedded") };
+fn store_section(health: &Health) -> AnyView {
+    let status = health.store_status();
+    let kind = if health.store.is_shared { "Redis".to_owned() } else { t!("console-settings-embedded-store") };
+    let version = health.store.version.clone();
     view! {
-        <Section title=t!("console-settings-store")>
-            <p><Status tone icon text /></p>
+        <Section title=t!("console-health-storage")>
+            <p>{status}</p>
             <p class="quiet">{kind}" "{version}</p>
         </Section>
+    }
+    .into_any()
+}
+
+/// Says how to schedule backups. The checklist of the overview links to it.
+fn backups_section() -> AnyView {
+    view! {
+        <Section title=t!("console-step-backups")><p id="backups">{t!("console-settings-no-backups")}</p></Section>
     }
     .into_any()
 }
@@ -123,7 +117,7 @@ fn portal(settings: &Settings) -> Vec<Row> {
 }
 
 fn email(settings: &Settings, server: Option<&MailServer>) -> Vec<Row> {
-    let per_hour = |count: u32| t!("console-settings-email", "per-hour", count = number(count.into()));
+    let per_hour = |count: u32| t!("console-settings-email", "per-hour", count = i18n::number(count));
     let limit = settings.emails_per_hour.map_or_else(|| t!("console-settings-email", "no-limit"), per_hour);
     vec![
         ("smtp.url", t!("console-settings-mail-server"), server.map_or_else(not_set, |it| it.address.clone())),
@@ -144,7 +138,7 @@ fn accounts(settings: &Settings) -> Vec<Row> {
         SignUp::Listed(entries) => t!("console-settings-accounts", "listed", list = allow_list(entries)),
     };
     let domains = if settings.domains.is_empty() { not_set() } else { allow_list(&settings.domains) };
-    let unused = settings.unused_account_ttl.map_or_else(|| t!("console-never"), time::timeout);
+    let unused = settings.unused_account_ttl.map_or_else(|| t!("console-never"), time::period);
     vec![
         ("sign_up", t!("console-settings-accounts", "sign-up"), sign_up),
         ("accounts.domains", t!("console-settings-accounts", "domains"), domains),
@@ -160,15 +154,15 @@ fn accounts(settings: &Settings) -> Vec<Row> {
 
 fn sign_in(settings: &Settings) -> Vec<Row> {
     let timeouts = settings.session_timeouts;
-    let trust = settings.browser_trust.map_or_else(|| t!("console-settings-features", "off"), time::timeout);
+    let trust = settings.browser_trust.map_or_else(|| t!("console-settings-features", "off"), time::period);
     vec![
         (
             "require_second_factor",
             t!("console-settings-sign-in", "second-factor"),
             yes_or_no(settings.require_second_factor),
         ),
-        ("session.idle_timeout", t!("console-settings-sign-in", "idle"), time::timeout(timeouts.idle)),
-        ("session.max_lifetime", t!("console-settings-sign-in", "lifetime"), time::timeout(timeouts.max_lifetime)),
+        ("session.idle_timeout", t!("console-settings-sign-in", "idle"), time::period(timeouts.idle)),
+        ("session.max_lifetime", t!("console-settings-sign-in", "lifetime"), time::period(timeouts.max_lifetime)),
         ("trusted_browser_days", t!("console-settings-sign-in", "trust"), trust),
     ]
 }
@@ -176,12 +170,14 @@ fn sign_in(settings: &Settings) -> Vec<Row> {
 fn history(settings: &Settings) -> Vec<Row> {
     const MIB: u64 = 1 << 20;
     let size = match settings.audit_max_bytes {
-        bytes if bytes.is_multiple_of(MIB) => t!("console-settings-history", "mebibytes", count = number(bytes / MIB)),
-        bytes => t!("console-settings-history", "bytes", count = number(bytes)),
+        bytes if bytes.is_multiple_of(MIB) => {
+            t!("console-settings-history", "mebibytes", count = i18n::number(bytes / MIB))
+        }
+        bytes => t!("console-settings-history", "bytes", count = i18n::number(bytes)),
     };
     vec![
-        ("activity_days", t!("console-settings-history", "activity"), time::timeout(settings.activity_retention)),
-        ("audit.retention", t!("console-audit-log"), time::timeout(settings.audit_retention)),
+        ("activity_days", t!("console-settings-history", "activity"), time::period(settings.activity_retention)),
+        ("audit.retention", t!("console-audit-log"), time::period(settings.audit_retention)),
         ("audit.max_bytes", t!("console-settings-history", "audit-size"), size),
     ]
 }
@@ -208,32 +204,10 @@ fn allow_list(entries: &[AllowListEntry]) -> String {
     entries.iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-fn number(value: u64) -> String {
-    usize::try_from(value).map_or_else(|_| value.to_string(), i18n::number)
-}
-
 fn not_set() -> String {
     t!("console-settings-not-set")
 }
 
 fn yes_or_no(value: bool) -> String {
     if value { t!("console-settings-yes") } else { t!("console-settings-no") }
-}
-
-#[cfg(test)]
-pub fn samples(samples: &mut crate::ui::samples::Samples, frame: &Frame) {
-    let server = MailServer { address: "mail.example.org:465".to_owned(), sender: "mfa@example.org".to_owned() };
-    let failure = "mail server mail.example.org:465 (smtp.url) timed out after 20 s".to_owned();
-    let earlier = Some(frame.now - std::time::Duration::from_mins(4));
-    for (name, mail_server, mail_failure) in
-        [("", Some(server.clone()), None), ("-mail-down", Some(server), Some(failure)), ("-demo", None, None)]
-    {
-        let store = StoreStatus { is_shared: true, version: Some("7.0.15".to_owned()), is_up: true };
-        let mail = MailStatus { last_sent_at: earlier, tested_at: earlier };
-        let health = Health { store, mail_server, mail_failure, mail };
-        let frame = frame.clone();
-        samples.add(format!("admin-settings{name}"), PAGE, || {
-            view(frame, &Settings::default(), health, "ada@example.org")
-        });
-    }
 }

@@ -131,6 +131,16 @@ pub enum Tone {
 }
 
 impl Tone {
+    /// Returns the icon of a state that has none of its own.
+    pub const fn icon(self) -> IconName {
+        match self {
+            Self::Neutral => IconName::Alert,
+            Self::Positive => IconName::Check,
+            Self::Warning => IconName::Warning,
+            Self::Negative => IconName::Ban,
+        }
+    }
+
     /// Returns `class` together with the class of this tone.
     pub fn class(self, class: &str) -> String {
         match self {

@@ -21,7 +21,7 @@ use super::setup::{self, BOB, HOUR, MINUTE, email_account, recovery, with_key, w
 use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, masters};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {
-    let diagnosis = app.portal.admin.diagnose(&address, None).await.done();
+    let diagnosis = app.portal.admin.diagnose(&address, None, None).await.done();
     (diagnosis.sign_in_methods, diagnosis.reasons)
 }
 
@@ -181,7 +181,7 @@ async fn network_that_may_start_no_session_is_reported() {
     email_account(&app).await;
     let source: std::net::IpAddr = "203.0.113.9".parse().expect("an address");
     while app.portal.users.begin_session(source.into()).await.is_ok() {}
-    let reasons = app.portal.admin.diagnose(&ADA, Some(source)).await.done().reasons;
+    let reasons = app.portal.admin.diagnose(&ADA, Some(source), None).await.done().reasons;
     assert_eq!(reasons, [Reason::TooManySessions { until: (app.now() + MINUTE).rfc3339() }]);
 }
 
@@ -200,7 +200,7 @@ async fn key_stops_working_when_the_portal_moves_to_another_host() {
     let settings = Settings { origin: "https://sso.example.org".to_owned(), ..Settings::default() };
     let moved =
         Services::open(adapters, &masters(&[1]), settings, factors::built_in(1).methods()).await.expect("startup");
-    let diagnosis = moved.admin.diagnose(&ADA, None).await.done();
+    let diagnosis = moved.admin.diagnose(&ADA, None, None).await.done();
     let host = ORIGIN.trim_start_matches("https://").to_owned();
     let reasons = vec![Reason::KeyForOtherHost { name, host }, Reason::RecoveryLinkNeeded];
     assert_eq!((diagnosis.sign_in_methods, diagnosis.reasons), (vec![], reasons));
@@ -256,4 +256,17 @@ async fn sign_up_list_concerns_only_addresses_without_an_account() {
     email_account(&app).await;
     assert_eq!(diagnose(&app, BOB).await, (vec![EmailCode], vec![Reason::NoAccount]));
     assert_eq!(diagnose(&app, "bob+x@example.net").await, (vec![], vec![Reason::SignUpClosed]));
+}
+
+#[tokio::test]
+async fn mail_outage_rules_out_email_codes_with_and_without_an_account() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    let reply = "421 try again later";
+    for address in [ADA, BOB] {
+        assert_eq!(diagnose(&app, address).await.0, [EmailCode]);
+        let diagnosis = app.portal.admin.diagnose(&address, None, Some(reply.into())).await.done();
+        assert_eq!(diagnosis.sign_in_methods, []);
+        assert_eq!(diagnosis.reasons.last(), Some(&Reason::MailServerDown { reply: reply.into() }));
+    }
 }

@@ -42,7 +42,7 @@ async fn reading_the_link_changes_nothing_and_accepting_it_proves_the_address() 
     let visitor = app.visitor().await;
     let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
     assert_eq!((ada.level().await, admin.account(&ADA).await.done().state), (1, AccountState::Active));
-    assert_eq!(admin.diagnose(&ADA, None).await.done().reasons, []);
+    assert_eq!(admin.diagnose(&ADA, None, None).await.done().reasons, []);
     assert_void(&app, &token, &Refusal::LinkUsed, "used").await;
 }
 

@@ -71,6 +71,25 @@ async fn file_with_bad_rows_names_them_and_invites_nobody() {
     assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
 }
 
+#[tokio::test]
+async fn repeated_address_or_user_name_is_quoted_with_its_first_line() {
+    let app = closed_portal().await;
+    let file = "email,username\nada@example.org,countess\nAda@example.org,\nbob@example.org,countess";
+    let expected =
+        ["Line 3: “ada@example.org” is already listed (Line 2).", "Line 4: “countess” is already listed (Line 2)."];
+    assert_eq!(import(&app, file).await.refusal().details(), expected);
+}
+
+#[tokio::test]
+async fn preview_marks_external_addresses_only_if_domains_are_configured() {
+    let file = "ada@example.org\nbob+work@example.org\neve@exmaple.org";
+    for (domains, expected) in [(&["example.org"][..], [false, false, true]), (&[], [false; 3])] {
+        let app = portal_with_domains(domains).await;
+        let preview = app.portal.admin.preview_import(file, &[], Language::English).await.done();
+        assert_eq!(preview.people.iter().map(|person| person.is_external).collect::<Vec<_>>(), expected);
+    }
+}
+
 /// Returns the address and the name of each open invitation.
 async fn invited(app: &TestApp) -> Vec<String> {
     let invitations = app.portal.admin.invitations(None).await.done().items.into_iter();
@@ -87,7 +106,7 @@ async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
         let summary = import(&app, &decode_text(file)).await.done().describe(usize::MAX);
         assert_eq!(invited(&app).await, ["ada@example.org Ada Lovelace"]);
         let expected = [
-            "Invited: 1. Already invited: 0. Already have an account: 0. Inactive or without an address: 1.",
+            "Invited: 1. Inactive or without an address: 1.",
             "Groups given: staff (1)",
             "New groups, which were created: staff",
             &format!("Ignored columns: {ignored}"),

@@ -42,7 +42,7 @@ async fn expired_invitation_admits_nobody_even_where_sign_up_is_open_and_keeps_n
     assert_eq!((invited.state, invited.user_name.as_str()), (AccountState::Invited, "grace"));
     app.advance(HOUR * 24 * 8);
     assert!(!is_admitted(&app, GRACE).await);
-    assert_eq!(admin.diagnose(&GRACE, None).await.done().reasons[0], Reason::InvitationExpired);
+    assert_eq!(admin.diagnose(&GRACE, None, None).await.done().reasons[0], Reason::InvitationExpired);
 
     admin.resend_invitation(&GRACE.parse().expect("an address")).await.done();
     assert!(is_admitted(&app, GRACE).await);

@@ -25,7 +25,7 @@ async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none()
     assert_eq!(browser.submit_passkey(&assertion).await.refusal(), Refusal::AccountDisabled);
     app.advance(MINUTE);
     assert_eq!(other.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AccountDisabled);
-    assert_eq!(admin.diagnose(&ADA, None).await.done().reasons, [Reason::Disabled]);
+    assert_eq!(admin.diagnose(&ADA, None, None).await.done().reasons, [Reason::Disabled]);
     assert_eq!(admin.issue_recovery_link(&ADA).await.refusal(), Refusal::AccountDisabled.into());
 
     admin.enable(&ADA).await.done();

@@ -71,6 +71,14 @@ async fn stricter_level_counts_the_active_people_who_are_ready() {
 }
 
 #[tokio::test]
+async fn invited_people_are_counted_separately_if_they_are_admitted() {
+    let app = organisation().await;
+    assert_eq!(app.portal.admin.level_coverage("Wiki").await.done().invited, 1);
+    assert_eq!(preview(&app, json!({ "level": 3 })).await.invited, 1);
+    assert_eq!(preview(&app, json!({ "level": 3, "who": ["group:it"] })).await.invited, 0);
+}
+
+#[tokio::test]
 async fn second_change_to_the_same_version_is_refused() {
     let app = organisation().await;
     let admin = &app.portal.admin;

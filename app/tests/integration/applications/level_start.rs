@@ -46,7 +46,7 @@ async fn only_those_who_could_not_meet_the_new_level_are_asked_for_a_factor() {
     member(&app, BOB, &[]).await.enrol_totp().await;
     let from = add_wiki_with_upcoming_level(&app).await;
     for (address, expected) in [(CAROL, Some(from.rfc3339())), (BOB, None)] {
-        let wiki = app.portal.admin.diagnose(&address, None).await.done().applications.remove(0);
+        let wiki = app.portal.admin.diagnose(&address, None, None).await.done().applications.remove(0);
         assert!(wiki.access.is_allowed(), "{wiki:?}");
         assert_eq!(wiki.needs_factor_by, expected, "{address}");
     }

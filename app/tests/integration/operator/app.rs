@@ -141,7 +141,7 @@ impl TestApp {
     }
 
     pub async fn diagnose(&self, text: &str) -> Vec<Reason> {
-        self.portal.admin.diagnose(&address(text), None).await.expect("a valid response").reasons
+        self.portal.admin.diagnose(&address(text), None, None).await.expect("a valid response").reasons
     }
 }
 

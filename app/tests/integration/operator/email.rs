@@ -181,7 +181,7 @@ async fn rejected_invitation_prevents_sign_in_only_while_test_emails_are_rejecte
     let app = TestApp::open().await;
     record(&app, &invite(&app, ADA).await, Err(&rejection())).await;
     let admin = &app.portal.admin;
-    let can_sign_in = async || !admin.diagnose(&ADA, None).await.expect("a diagnosis").sign_in_methods.is_empty();
+    let can_sign_in = async || !admin.diagnose(&ADA, None, None).await.expect("a diagnosis").sign_in_methods.is_empty();
     assert!(!can_sign_in().await);
 
     admin.send_test_email(&RecordingMailer::default(), &address(ADA), None).await.expect("accepted");

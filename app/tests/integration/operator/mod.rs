@@ -142,7 +142,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
         app.diagnose(ADA).await;
         app.portal
             .admin
-            .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
+            .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")), None)
             .await
             .expect("a valid response");
         app.person().await.request_code(ADA).await.expect("an email");
@@ -151,7 +151,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
     let diagnosis = app
         .portal
         .admin
-        .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")))
+        .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")), None)
         .await
         .expect("a valid response");
     let limit = SendLimit::AddressAndNetwork;

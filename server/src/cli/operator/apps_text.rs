@@ -77,7 +77,7 @@ pub fn change(ApplicationChange { application, impact, saved, .. }: &Application
         ));
     }
     if !impact.public_urls.is_empty() {
-        notes.push(format!("Anybody can open, without signing in: {}\n", sanitize(&list(&impact.public_urls))));
+        notes.push(format!("Anyone can open, without signing in: {}\n", sanitize(&list(&impact.public_urls))));
     }
     if impact.accepts_weaker_proof {
         notes.push("Warning: This lowers the protection: a weaker or older sign-in is enough.\n".to_owned());

@@ -42,7 +42,7 @@ pub(super) async fn send(
     let user = process::current_operator();
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));
-    tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1
+    tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1
 }
 
 /// Fails if the store does not exist, because opening it would create an empty store.

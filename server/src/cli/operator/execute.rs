@@ -29,11 +29,18 @@ use super::{apps_text, text};
 use crate::backup::Export;
 use crate::upkeep;
 
-/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`.
-pub(super) async fn execute(services: &Services, request: Request, user: &str, replies: Sender<Reply>) {
+/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. Only a process that serves
+/// the portal knows of a `mail_failure`.
+pub(super) async fn execute(
+    services: &Services,
+    request: Request,
+    user: &str,
+    mail_failure: Option<String>,
+    replies: Sender<Reply>,
+) {
     let command = request.name();
-    let (result, problem, reply) = match dispatch(services, &services.admin.for_command(user), request, &replies).await
-    {
+    let admin = services.admin.for_command(user);
+    let (result, problem, reply) = match dispatch(services, &admin, request, mail_failure, &replies).await {
         Ok(reply) => ("done", None, reply),
         Err(CommandError::Refused { code, message }) => ("refused", Some(code), failed(&message)),
         Err(CommandError::Internal(error)) => {
@@ -52,6 +59,7 @@ async fn dispatch(
     services: &Services,
     admin: &AdminService,
     request: Request,
+    mail_failure: Option<String>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
     let Services { clients, maintenance, .. } = services;
@@ -61,7 +69,7 @@ async fn dispatch(
     }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
-        Request::Accounts(command) => accounts(admin, command, replies).await?,
+        Request::Accounts(command) => accounts(admin, command, mail_failure, replies).await?,
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
         Request::Apps(command) => Box::pin(apps(admin, command)).await?,
@@ -127,7 +135,12 @@ async fn dispatch(
     }))
 }
 
-async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
+async fn accounts(
+    admin: &AdminService,
+    command: AccountsCommand,
+    mail_failure: Option<String>,
+    replies: &Sender<Reply>,
+) -> admin::Result<Output> {
     use AccountsCommand as Command;
     let done = |()| Output::done();
     Ok(match command {
@@ -141,7 +154,9 @@ async fn accounts(admin: &AdminService, command: AccountsCommand, replies: &Send
             Output::done()
         }
         Command::Show(account) => Output::new(&admin.account(&account.name).await?, text::account),
-        Command::Why { account, from } => Output::new(&admin.diagnose(&account.name, from).await?, text::diagnosis),
+        Command::Why { account, from } => {
+            Output::new(&admin.diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
+        }
         Command::Unblock(account) => done(admin.unblock(&account.name).await?),
         Command::ResetFactors(account) => done(admin.reset_factors(&account.target.name).await?),
         Command::RecoveryLink(account) => {

@@ -21,6 +21,7 @@ use super::execute::execute;
 use super::protocol::{Caller, Failure, Reply};
 use super::text::json_line;
 use crate::config::Config;
+use crate::mail::MailHealth;
 use crate::{process, store};
 
 /// Maximum request size, chosen to fit an imported file.
@@ -55,6 +56,7 @@ pub fn check_dir_permissions(dir: &Path) -> io::Result<()> {
 pub(crate) fn listen<F: Future<Output = ()>>(
     config: &Config,
     services: Arc<Services>,
+    mail: Arc<MailHealth>,
     stop: F,
 ) -> impl Future<Output = ()> + use<F> {
     let socket = (!store::is_shared(config)).then(|| OperatorSocket::open(&config.data_dir));
@@ -63,7 +65,7 @@ pub(crate) fn listen<F: Future<Output = ()>>(
     }
     async move {
         if let Some(Ok(socket)) = socket {
-            socket.serve(services, stop).await;
+            socket.serve(services, mail, stop).await;
         }
     }
 }
@@ -95,7 +97,7 @@ impl OperatorSocket {
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    async fn serve(self, services: Arc<Services>, stop: impl Future<Output = ()>) {
+    async fn serve(self, services: Arc<Services>, mail: Arc<MailHealth>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
         let mut commands = JoinSet::new();
         loop {
@@ -103,7 +105,9 @@ impl OperatorSocket {
                 () = &mut stop => break,
                 Some(_) = commands.join_next() => {}
                 accepted = self.listener.accept(), if commands.len() < MAX_CONCURRENT_COMMANDS => match accepted {
-                    Ok((stream, _)) => drop(commands.spawn(handle_connection(stream, Arc::clone(&services)))),
+                    Ok((stream, _)) => {
+                        commands.spawn(handle_connection(stream, Arc::clone(&services), Arc::clone(&mail)));
+                    }
                     Err(error) => {
                         tracing::warn!(%error, "operator socket: connection rejected");
                         tokio::time::sleep(ACCEPT_BACKOFF).await;
@@ -143,7 +147,7 @@ async fn read_line(stream: &mut BufReader<UnixStream>) -> Option<Secret<String>>
     matches!(read, Ok(Ok(1..))).then_some(line)
 }
 
-async fn handle_connection(stream: UnixStream, services: Arc<Services>) {
+async fn handle_connection(stream: UnixStream, services: Arc<Services>, mail: Arc<MailHealth>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
     let Some(mut line) = read_line(&mut stream).await else { return };
@@ -156,7 +160,7 @@ async fn handle_connection(stream: UnixStream, services: Arc<Services>) {
     let (sender, mut replies) = mpsc::channel(1);
     let run_request = async move {
         match serde_json::from_str(line.expose()) {
-            Ok(request) => Box::pin(execute(&services, request, &user, sender)).await,
+            Ok(request) => Box::pin(execute(&services, request, &user, mail.failure(), sender)).await,
             Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
         }
     };

@@ -319,7 +319,7 @@ fn reason_text(reason: &Reason) -> String {
             format!("{limit} within the hour; the next can be sent at {until}.")
         }
         Reason::LongerCodes => {
-            "after many wrong guesses its email codes have 8 digits. Sign-in still works; unblocking resets this."
+            "after many failed attempts its email codes have 8 digits. Sign-in still works; unblocking resets this."
                 .to_owned()
         }
         Reason::SecondFactorNeeded => {

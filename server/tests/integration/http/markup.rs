@@ -177,7 +177,7 @@ impl Crawler {
                 ("approve-key", "fingerprint"),
             ] {
                 let action = format!("/forms/admin/person/{form}");
-                let fields = [("id", &*id), ("operation", "remove-factor"), (field, payload)];
+                let fields = [("id", &*id), ("action", "remove-factor"), (field, payload)];
                 let response = browser.post_form(&action, &fields).await;
                 self.assert_escaped(&mut browser, response, (&action, ""), payload).await;
                 self.actions.insert(action);

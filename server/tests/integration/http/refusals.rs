@@ -130,7 +130,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let interns = GroupFields { name: Some("interns".into()), description: None };
     let interns = app.services().admin.create_group(&interns).await.expect("a group");
     let id = &*app.services().admin.account(&ADA).await.expect("an account").id;
-    let change = |operation| [("id", id), ("operation", operation)];
+    let change = |action| [("id", id), ("action", action)];
     let rows: [Row<'_>; 33] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
         (

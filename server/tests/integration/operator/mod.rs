@@ -22,6 +22,7 @@ use postern::platform::SystemClock;
 use postern_core::port::{Clock, Expect, Key, Write};
 use serde_json::json;
 use testkit::operator::{ADA, Postern};
+use testkit::wait;
 
 /// Runs the `accounts` subcommands on one account, ending with its deletion.
 fn exercise_commands(postern: &Postern) {
@@ -227,4 +228,16 @@ async fn concurrent_socket_requests_all_succeed() {
     for response in responses {
         assert!(response.starts_with("{\"accounts\":[") && response.contains(ADA), "{response}");
     }
+}
+
+#[tokio::test]
+async fn why_reports_a_mail_server_that_the_running_portal_cannot_reach() {
+    let mut postern = Postern::embedded().await.with_account().await;
+    postern.process.set("POSTERN_SMTP_URL", "smtp://127.0.0.1:1");
+    postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
+    postern.process.start_again();
+    // The failure concerns somebody else, so only the state of the process shows it.
+    postern.accounts(&["invite", "bob@example.org"]).expect("an invitation");
+    let reports_outage = async || postern.accounts(&["why", ADA]).expect("a response").contains("no email can be sent");
+    wait::until("the outage to be reported", reports_outage).await;
 }

@@ -38,7 +38,7 @@ pub fn expect(postern: &Postern, line: &str, status: i32, parts: &[&str]) -> Str
 async fn application_with_path_rules_is_added_to_a_running_portal() {
     let postern = portal().await.running();
     let add = "apps add Wiki --host wiki.example.org --path '/assets public' --path '/admin level=3 fresh=10m'";
-    expect(&postern, add, 0, &["Warning: Every account is admitted"]);
+    expect(&postern, add, 0, &["Warning: Everyone with an account is allowed"]);
     let settings = [
         "connection reverse proxy",
         "last request never",
@@ -79,6 +79,17 @@ async fn dry_run_names_those_who_are_affected_and_a_level_can_start_later() {
     expect(&postern, "apps update Wiki --level 3 --from 2099-03-22", 0, &["Have to add a factor: 1", "Saved."]);
     expect(&postern, "apps show Wiki", 0, &["level 2, and 3 from 2099-03-22T00:00:00Z"]);
     expect(&postern, "gate check ada@example.org https://wiki.example.org/", 0, &[]);
+}
+
+#[tokio::test]
+async fn dry_run_warns_only_if_a_weaker_or_older_sign_in_will_be_enough() {
+    let postern = portal().await;
+    expect(&postern, "apps add Wiki --host wiki.example.org --fresh 1h", 0, &[]);
+    for (option, value, warns) in [("--level", "1", true), ("--fresh", "2h", true), ("--level", "3", false)] {
+        let (_, output) = postern.run(&["apps", "update", "Wiki", option, value, "--dry-run"], &[], &[]);
+        assert!(output.contains("nothing was changed"), "{output}");
+        assert_eq!(output.contains("Warning: This lowers the protection"), warns, "{option} {value}: {output}");
+    }
 }
 
 #[tokio::test]

@@ -1,12 +1,12 @@
 //! `/admin/applications/check`: whether a person can open an application, and what it learns about them.
 
-use super::page::{address, parents, requested_id};
+use super::page::{address, parents};
 use crate::admin::console::components::{
-    Banner, Columns, ConsolePage, Hidden, Panel, PersonPicker, SCRIPTS, Search, find_people, person_url,
+    Banner, Columns, ConsolePage, Hidden, Panel, PersonPicker, SCRIPTS, Search, describe_verdict, find_people,
+    person_url,
 };
-use crate::admin::console::person::describe_verdict;
-use crate::admin::console::{Frame, load};
-use crate::admin::{AccountPage, AccountState, AccountView, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::console::{Frame, load, requested_id};
+use crate::admin::{AccountPage, AccountState, AdminService, ApplicationView, ConnectionKind, Result};
 use crate::applications::AccessVerdict;
 use crate::oidc::Claims;
 use crate::ui::prelude::*;
@@ -14,7 +14,7 @@ use crate::ui::prelude::*;
 const PAGE: Page = Page::AdminCheckAccess;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_check))
+    Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
 pub struct Check {
@@ -35,7 +35,7 @@ pub struct Answer {
     pub claims: Claims,
 }
 
-async fn load_check(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
     let application = admin.application(&requested_id()).await?.application;
     let url = (application.connection == ConnectionKind::ReverseProxy)
         .then(|| query("url").unwrap_or_else(|| format!("https://{}/", address(&application).replace('*', "www"))));
@@ -48,7 +48,7 @@ async fn load_check(admin: AdminService, mut frame: Frame) -> Result<Reply> {
     // Without a search, only the chosen person is listed, who may not be among the first by name.
     let people = find_people(&admin, search.as_deref().or(person.as_deref()).unwrap_or_default()).await?;
     let check = Check { application, search: search.unwrap_or_default(), people, url, answer };
-    Ok(Reply::page(t!("console-app-check"), SCRIPTS, check_page(frame, check)))
+    Ok(Reply::page(t!("console-app-check"), SCRIPTS, view(frame, check)))
 }
 
 async fn answer(
@@ -57,16 +57,16 @@ async fn answer(
     person: &str,
     url: Option<&str>,
 ) -> Result<Answer> {
-    let AccountView { id, user_name, display_name, state, .. } = admin.account(&person).await?;
+    let account = admin.account(&person).await?;
     let (verdict, claims) = match url {
-        Some(url) => (admin.check_access(&id, url).await?, Claims::default()),
-        None => admin.preview_claims(&application.id, &id).await?,
+        Some(url) => (admin.check_access(&account.id, url).await?, Claims::default()),
+        None => admin.preview_claims(&application.id, &account.id).await?,
     };
-    let name = display_name.unwrap_or(user_name);
-    Ok(Answer { id, name, is_invited: state == AccountState::Invited, verdict, claims })
+    let name = account.name().to_owned();
+    Ok(Answer { id: account.id, name, is_invited: account.state == AccountState::Invited, verdict, claims })
 }
 
-pub fn check_page(frame: Frame, Check { application, search, people, url, answer }: Check) -> AnyView {
+pub fn view(frame: Frame, Check { application, search, people, url, answer }: Check) -> AnyView {
     let parents = parents(&application);
     let lede = t!("console-app-check", "lede").into_any();
     let banner = answer.as_ref().map(banner);
@@ -74,7 +74,7 @@ pub fn check_page(frame: Frame, Check { application, search, people, url, answer
     let side = answer.filter(|answer| !answer.claims.is_empty()).map(|answer| claims_panel(answer.claims)).into_any();
     let hidden = vec![("id", application.id.clone()), ("url", url.clone().unwrap_or_default())];
     let search_field =
-        view! { <Search page=PAGE label=t!("console-app-search-people") value=search.clone() hidden /> }.into_any();
+        view! { <Search page=PAGE label=t!("console-search-people") value=search.clone() hidden /> }.into_any();
     let form = form(vec![("id", application.id), ("search", search)], people, chosen, url);
     view! {
         <ConsolePage frame title=t!("console-app-check") parents lede>
@@ -93,9 +93,9 @@ fn form(fields: Vec<(&'static str, String)>, people: AccountPage, chosen: Vec<St
     view! {
         <form method="get" action=PAGE.path() class="form" novalidate=true>
             <Hidden fields />
-            <PersonPicker name="person" legend=t!("console-app-check", "person") people chosen />
+            <PersonPicker name="person" legend=t!("console-person") people chosen />
             {url}
-            <div class="actions"><Submit label=t!("console-app-check", "button") /></div>
+            <div class="actions"><Submit label=t!("console-check") /></div>
         </form>
     }
     .into_any()
@@ -113,10 +113,7 @@ fn banner(answer: &Answer) -> AnyView {
         AccessVerdict::MailboxNotVerified | AccessVerdict::LevelTooLow { .. } if answer.is_invited => {
             Some(t!("console-app-check", "invited"))
         }
-        verdict => {
-            let (_, _, reason) = describe_verdict(verdict, None);
-            Some(reason)
-        }
+        verdict => Some(describe_verdict(verdict, None).text),
     };
     let href = person_url(&answer.id);
     let action = view! { <ButtonLink label=t!("console-app-check", "profile") href kind=Kind::Quiet /> }.into_any();

@@ -8,7 +8,9 @@ use super::page::{Tab, can_change, warnings};
 use super::proxies::Proxy;
 use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
 use crate::admin::console::Frame;
-use crate::admin::console::components::{Bullets, Chips, Choice, Columns, CopyValue, Filters, Panel, Section, url};
+use crate::admin::console::components::{
+    Banner, Bullets, Chips, Columns, CopyValue, Filters, NavLink, Panel, Section, url,
+};
 use crate::admin::{ApplicationView, ConnectionKind};
 use crate::applications::{RemoteUser, Scope, Warning};
 use crate::oidc::path;
@@ -49,7 +51,7 @@ fn status(profile: &ApplicationProfile, now: Timestamp) -> AnyView {
     // Refusing a person shows that the connection works.
     let last_fault = profile.refusals.iter().find(|refusal| refusal.account.is_none()).and_then(|it| parse(&it.at));
     let (tone, text) = match profile.application.last_request_at.as_ref().and_then(parse) {
-        Some(at) if last_fault >= Some(at) => (Tone::Warning, t!("console-app-request-refused")),
+        Some(at) if last_fault.is_some_and(|fault| fault >= at) => (Tone::Warning, t!("console-app-request-refused")),
         Some(at) if now < at + CONNECTED_FOR => (Tone::Positive, t!("console-app-connected")),
         Some(_) => (Tone::Neutral, t!("console-app-no-recent-request")),
         None => (Tone::Neutral, t!("console-app-no-request")),
@@ -69,6 +71,11 @@ pub fn client_values(issuer: &str, client_id: &str) -> AnyView {
         copy("client-id", t!("console-app-client-id"), client_id),
     ];
     Vec::from(values).into_any()
+}
+
+/// Returns the scopes that a client can request.
+pub fn scopes() -> AnyView {
+    copy("scopes", t!("console-app-scopes"), Scope::ALL.map(Scope::name).join(" "))
 }
 
 fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
@@ -101,8 +108,7 @@ fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &Connection
         </Panel>
     }
     .into_any();
-    let scopes = copy("scopes", t!("console-app-scopes"), Scope::ALL.map(Scope::name).join(" "));
-    let values = (client_values(&settings.issuer, &application.id), scopes, secret(frame, application)).into_any();
+    let values = (client_values(&settings.issuer, &application.id), scopes(), secret(frame, application)).into_any();
     let actions = status(profile, frame.now);
     view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
         .into_any()
@@ -140,17 +146,23 @@ pub fn proxy_tab(
     files: Vec<(&'static str, String)>,
 ) -> AnyView {
     let id = &profile.application.id;
-    let choice = |proxy: Proxy| Choice::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
-    let choices: Vec<Choice> = Proxy::ALL.map(choice).into();
+    let choice = |proxy: Proxy| NavLink::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
+    let choices: Vec<NavLink> = Proxy::ALL.map(choice).into();
     let files: Vec<_> = files.into_iter().map(|(name, text)| copy(name.replace('.', "-"), name, text)).collect();
     let actions = status(profile, frame.now);
     let values = proxy_values(settings);
     let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();
     let side = (side, checklist()).into_any();
+    let omitted = chosen.omitted_hosts(profile.application.settings.hosts.as_deref().unwrap_or_default());
+    let warning = (!omitted.is_empty()).then(|| {
+        let text = t!("console-app-omitted-hosts", hosts = omitted.join(", "));
+        view! { <Banner tone=Tone::Warning>{text}</Banner> }
+    });
     view! {
         <Columns side>
             <Section title=t!("console-app-configuration") hint=t!("console-app-configuration", "hint")>
                 <Filters><Chips choices /></Filters>
+                {warning}
                 <div class="proxy-files">{files}</div>
             </Section>
         </Columns>

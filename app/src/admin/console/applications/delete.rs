@@ -2,10 +2,10 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::page::{Tab, parents, requested_id, summarize};
+use super::page::{Tab, parents, summarize};
 use crate::admin::application_profile::AdmittedPeople;
 use crate::admin::console::components::{Bullets, Confirmation, ConsolePage, SCRIPTS, Section, Tags, application_url};
-use crate::admin::console::{Frame, authorize, done, load};
+use crate::admin::console::{Frame, authorize, done, load, requested_id};
 use crate::admin::{AdminService, ApplicationView, Result};
 use crate::applications::Source;
 use crate::ui::prelude::*;
@@ -17,19 +17,19 @@ const MAX_NAMED: usize = 20;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(PAGE, || load(PAGE, load_question))
+        .page(PAGE, || load(PAGE, load_page))
         .form::<Remove>(Page::AdminApplication, &[field!(Remove.id)])
         .with_summary(async |form: Remove| Ok(summarize(t!("console-app-delete"), &form.id).await?.destructive()))
 }
 
-async fn load_question(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
     let application = admin.application(&requested_id()).await?.application;
     if application.source != Source::Store {
         return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));
     }
     let people = admin.admitted_people(&application.id, None, None).await?;
-    Ok(Reply::page(t!("console-app-delete"), SCRIPTS, delete_page(frame, &application, people)))
+    Ok(Reply::page(t!("console-app-delete"), SCRIPTS, view(frame, &application, people)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]
@@ -40,7 +40,7 @@ async fn remove(id: Input) -> UiResult {
     Ok(done(Page::AdminApplications, t!("console-app-deleted", name = name)))
 }
 
-pub fn delete_page(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {
+pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople) -> AnyView {
     let title = t!("console-app-delete-question", name = application.name.as_str());
     let parents = parents(application);
     let hidden = vec![(field!(Remove.id), application.id.clone())];
@@ -63,10 +63,10 @@ pub fn delete_page(frame: Frame, application: &ApplicationView, people: Admitted
 }
 
 fn affected(id: &str, AdmittedPeople { items, total, .. }: AdmittedPeople) -> Option<AnyView> {
-    let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.person.name).collect();
+    let names: Vec<_> = items.into_iter().take(MAX_NAMED).map(|admitted| admitted.person.name().to_owned()).collect();
     let all = (total > names.len())
         .then(|| view! { <ButtonLink label=t!("console-show-all") href=Tab::People.url(id) kind=Kind::Quiet /> });
-    let title = t!("console-app-delete-people", count = total);
+    let title = t_count!("console-app-delete-people", count = total);
     (total > 0).then(|| {
         let actions = all.into_any();
         view! { <Section title actions><Tags names /></Section> }.into_any()

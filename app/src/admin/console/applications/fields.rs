@@ -53,7 +53,7 @@ impl<'a> Fields<'a> {
 
     pub fn description(&self) -> AnyView {
         let saved = self.saved.description.as_deref();
-        self.line("description", saved, optional(&t!("console-app-description")), t!("console-app-description", "hint"))
+        self.line("description", saved, optional(&t!("console-description")), t!("console-app-description", "hint"))
     }
 
     pub fn start_page(&self) -> AnyView {
@@ -95,4 +95,14 @@ fn optional(label: &str) -> String {
 /// Returns the entries of a field that has one on each line.
 pub fn entries(input: &Input) -> Vec<String> {
     input.text().split_whitespace().map(str::to_owned).collect()
+}
+
+/// Returns the entries of a field of hosts, with `https://host/` reduced to `host`. A port, a path or anything else in
+/// a URL is kept, so that the entry is refused.
+pub fn host_entries(input: &Input) -> Vec<String> {
+    let host = |entry: &str| match entry.strip_prefix("https://") {
+        Some(rest) => rest.strip_suffix('/').unwrap_or(rest).to_owned(),
+        None => entry.to_owned(),
+    };
+    input.text().split_whitespace().map(host).collect()
 }

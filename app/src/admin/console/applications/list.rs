@@ -5,30 +5,29 @@ use postern_core::model::Permission::ManageAccounts;
 use super::access::who_tags;
 use super::page::{address, kind_name, source_name};
 use crate::admin::console::components::{
-    ApplicationLink, Chips, Choice, Column, ConsolePage, Empty, Filters, Level, Pager, Place, SCRIPTS, Search, Table,
-    When, url,
+    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, Level, NavLink, Place, SCRIPTS, Search,
+    TimeOrNever, paged_table, requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminService, ApplicationView, ConnectionKind, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminApplications;
-const PAGE_SIZE: usize = 50;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_list))
+    Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
 /// A filter chip.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Show {
+pub enum ListFilter {
     #[default]
     All,
     Kind(ConnectionKind),
     Warnings,
 }
 
-impl Show {
+impl ListFilter {
     const ALL: [Self; 4] =
         [Self::All, Self::Kind(ConnectionKind::OpenId), Self::Kind(ConnectionKind::ReverseProxy), Self::Warnings];
 
@@ -43,7 +42,7 @@ impl Show {
 
     fn label(self) -> String {
         match self {
-            Self::All => t!("console-app-filter", "all"),
+            Self::All => t!("console-all"),
             Self::Kind(kind) => kind_name(kind),
             Self::Warnings => t!("console-app-filter", "warnings"),
         }
@@ -62,7 +61,7 @@ impl Show {
 pub struct ListQuery {
     /// A part of a name, a description, a host or a redirect URI, or an id.
     search: String,
-    show: Show,
+    show: ListFilter,
     /// How many rows are on earlier pages.
     offset: usize,
 }
@@ -76,23 +75,22 @@ impl ListQuery {
         application.id == self.search.trim() || texts.any(|text| text.to_lowercase().contains(&search))
     }
 
-    fn url(&self, show: Show, offset: usize) -> String {
-        let offset = if offset == 0 { String::new() } else { offset.to_string() };
-        url(PAGE, &[("search", &self.search), ("show", show.name()), ("offset", &offset)])
+    fn url(&self, show: ListFilter, offset: &str) -> String {
+        url(PAGE, &[("search", &self.search), ("show", show.name()), ("offset", offset)])
     }
 }
 
-async fn load_list(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let show = query("show").unwrap_or_default();
     let list_query = ListQuery {
         search: query("search").unwrap_or_default(),
-        show: Show::ALL.into_iter().find(|it| it.name() == show).unwrap_or_default(),
-        offset: query("offset").and_then(|offset| offset.parse().ok()).unwrap_or_default(),
+        show: ListFilter::ALL.into_iter().find(|it| it.name() == show).unwrap_or_default(),
+        offset: requested_offset(),
     };
-    Ok(Reply::page(t!("console-applications"), SCRIPTS, list_page(frame, &list_query, admin.applications().await?)))
+    Ok(Reply::page(t!("console-applications"), SCRIPTS, view(frame, &list_query, admin.applications().await?)))
 }
 
-pub fn list_page(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {
+pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {
     let title = t!("console-applications");
     let add = frame.has(ManageAccounts).then(|| {
         view! { <ButtonLink label=t!("console-app-add") href=Page::AdminNewApplication.path() icon=IconName::Plus /> }
@@ -100,49 +98,44 @@ pub fn list_page(frame: Frame, query: &ListQuery, mut applications: Vec<Applicat
     let add = add.into_any();
     if applications.is_empty() {
         let text = t!("console-app-none", "text");
-        let empty = view! { <Empty icon=IconName::Grid title=t!("console-app-none") text>{add}</Empty> }.into_any();
+        let empty =
+            view! { <EmptyState icon=IconName::Grid title=t!("console-app-none") text>{add}</EmptyState> }.into_any();
         return view! { <ConsolePage frame title>{empty}</ConsolePage> }.into_any();
     }
     applications.retain(|application| query.finds(application));
     let filters = filters(query, &applications);
     applications.retain(|application| query.show.includes(application));
-    let table = table(&frame, query, &applications);
+    let table = table(&frame, query, applications);
     view! { <ConsolePage frame title actions=add>{filters}{table}</ConsolePage> }.into_any()
 }
 
 fn filters(query: &ListQuery, found: &[ApplicationView]) -> AnyView {
-    let chip = |show: Show| {
+    let chip = |show: ListFilter| {
         let count = found.iter().filter(|application| show.includes(application)).count();
         let is_current = show == query.show;
         (count > 0 || is_current)
-            .then(|| Choice::new(show.label(), query.url(show, 0)).count(count).current(is_current))
+            .then(|| NavLink::new(show.label(), query.url(show, "")).count(count).current(is_current))
     };
-    let choices: Vec<_> = Show::ALL.into_iter().filter_map(chip).collect();
+    let choices: Vec<_> = ListFilter::ALL.into_iter().filter_map(chip).collect();
     let hidden = vec![("show", query.show.name().to_owned())];
     let value = query.search.clone();
     view! { <Filters><Search page=PAGE label=t!("console-app-search") value hidden /><Chips choices /></Filters> }
         .into_any()
 }
 
-fn table(frame: &Frame, query: &ListQuery, applications: &[ApplicationView]) -> AnyView {
-    let total = applications.len();
-    let rows: Vec<_> = applications.iter().skip(query.offset).take(PAGE_SIZE).map(|it| row(frame, it)).collect();
-    if rows.is_empty() {
-        return view! { <Empty icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
+fn table(frame: &Frame, query: &ListQuery, applications: Vec<ApplicationView>) -> AnyView {
+    if applications.is_empty() {
+        return view! { <EmptyState icon=IconName::Search title=t!("console-app-no-match") /> }.into_any();
     }
-    let end = query.offset + rows.len();
-    let summary = t!("console-app-range", first = query.offset + 1, last = end, total = total);
-    let first = (query.offset > 0).then(|| query.url(query.show, 0));
-    let next = (end < total).then(|| Choice::new(t!("console-next"), query.url(query.show, end)));
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
         Column::new(t!("console-app-column", "address"), Place::SecondLine),
         Column::new(t!("console-app-connection"), Place::WideOnly),
-        Column::new(t!("console-app-column", "who"), Place::WideOnly),
-        Column::new(t!("console-app-column", "level"), Place::End),
+        Column::new(t!("console-who"), Place::WideOnly),
+        Column::new(t!("console-level"), Place::End),
         Column::new(t!("console-app-last-request"), Place::WideOnly),
     ];
-    view! { <Table columns rows /><Pager summary first next /> }.into_any()
+    paged_table(columns, applications, query.offset, |it| row(frame, &it), |offset| query.url(query.show, offset))
 }
 
 fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
@@ -158,6 +151,6 @@ fn row(frame: &Frame, application: &ApplicationView) -> Vec<AnyView> {
         kind_name(application.connection).into_any(),
         who_tags(application.settings.who.as_deref().unwrap_or_default()),
         view! { <Level level=application.level /> }.into_any(),
-        view! { <When at=application.last_request_at.clone() now=frame.now /> }.into_any(),
+        view! { <TimeOrNever at=application.last_request_at.clone() now=frame.now /> }.into_any(),
     ]
 }

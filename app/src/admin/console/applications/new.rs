@@ -3,14 +3,15 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use super::access::{initial_fields, parse_initial_fields};
-use super::fields::{Fields, entries};
+use super::fields::{Fields, entries, host_entries};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::admin::application_profile::ConnectionSettings;
 use crate::admin::console::components::{
-    Banner, Choice, ConsolePage, Fieldset, Form, Item, Items, Panel, RadioCard, SCRIPTS,
+    Banner, ConsolePage, Fieldset, FormPanel, Item, Items, NavLink, Panel, RadioCard, SCRIPTS, level_name,
 };
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
+use crate::admin::operation::parse;
 use crate::admin::{AdminService, GroupView, Result};
 use crate::applications::ApplicationFields;
 use crate::ui::prelude::*;
@@ -46,25 +47,29 @@ pub fn routes() -> Routes {
         .page(OPENID, || load(OPENID, load_openid_form))
         .form::<AddProxy>(PROXY, &PROXY_FIELDS)
         .with_summary(async |form: AddProxy| {
-            let summary = summarize(&form.name, &form.everyone, &form.group, &form.level);
+            let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
             Ok(summary.detail(t!("console-app-hosts"), form.hosts.text()))
         })
         .form::<AddOpenid>(OPENID, &OPENID_FIELDS)
         .with_summary(async |form: AddOpenid| {
-            let allows_http = form.allow_http.is_checked().then(|| t!("console-app-allow-http"));
-            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)
+            let allows_http = form.allow_http.is_checked().then(|| t!("console-settings-yes"));
+            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
                 .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-                .detail(t!("console-app-client-type"), client_type(form.kind.text() == PUBLIC))
-                .detail(t!("console-settings"), allows_http.unwrap_or_default()))
+                .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
+                .detail(t!("console-app-allow-http"), allows_http.unwrap_or_default()))
         })
 }
 
-fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> ActionSummary {
-    let who = if everyone.is_checked() { t!("console-access-everyone") } else { groups.join(", ") };
-    action_summary(t!("console-app-add"))
+fn summarize(name: &Input, everyone: &Input, groups: &[String], level: &Input) -> UiResult<ActionSummary> {
+    let who = match groups {
+        _ if everyone.is_checked() => t!("console-access-everyone"),
+        [] => t!("console-access-nobody"),
+        groups => groups.join(", "),
+    };
+    Ok(action_summary(t!("console-app-add"))
         .detail(t!("console-name"), name.text())
-        .detail(t!("console-app-column", "who"), who)
-        .detail(t!("console-app-column", "level"), level.text())
+        .detail(t!("console-who"), who)
+        .detail(t!("console-level"), level_name(parse(level.text(), "level")?)))
 }
 
 pub fn client_type(is_public: bool) -> String {
@@ -73,18 +78,18 @@ pub fn client_type(is_public: bool) -> String {
 
 async fn load_choice(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_page(frame)))
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_view(frame)))
 }
 
 async fn load_proxy_form(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    let page = proxy_page(frame, admin.groups().await?, &admin.connection_settings().await?);
+    let page = proxy_view(frame, admin.groups().await?, &admin.connection_settings().await?);
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
 }
 
 async fn load_openid_form(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_page(frame, admin.groups().await?)))
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
@@ -98,7 +103,7 @@ async fn add_proxy(
     let admin = authorize().await?;
     let fields = ApplicationFields {
         name: Some(name.text().to_owned()),
-        hosts: Some(entries(&hosts)),
+        hosts: Some(host_entries(&hosts)),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
     let id = admin.register_application(&fields).await?.id;
@@ -138,7 +143,7 @@ fn show_connection(id: &str, text: String) -> Reply {
     done(Page::AdminApplication, text).with_query(&format!("id={id}&tab={}", Tab::Connection.name()))
 }
 
-pub fn choice_page(frame: Frame) -> AnyView {
+pub fn choice_view(frame: Frame) -> AnyView {
     let item = |page: Page, icon: IconName, name: String, text: String| {
         let title = view! { <a href=page.path()>{name}</a> }.into_any();
         view! { <Item icon title facts=text.into_any()><Icon name=IconName::ChevronRight /></Item> }.into_any()
@@ -156,7 +161,7 @@ pub fn choice_page(frame: Frame) -> AnyView {
     .into_any()
 }
 
-pub fn proxy_page(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
+pub fn proxy_view(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSettings) -> AnyView {
     let content = if settings.issuer.starts_with("https:") && !settings.cookie_domains.is_empty() {
         let empty = ApplicationFields::default();
         let fields = Fields::new(&empty, &frame.flash);
@@ -165,10 +170,10 @@ pub fn proxy_page(frame: Frame, groups: Vec<GroupView>, settings: &ConnectionSet
     } else {
         view! { <Banner tone=Tone::Warning>{t!("console-app-proxy", "not-ready")}</Banner> }.into_any()
     };
-    form_page(frame, t!("console-app-proxy"), content)
+    form_view(frame, t!("console-app-proxy"), content)
 }
 
-pub fn openid_page(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let empty = ApplicationFields::default();
     let fields = Fields::new(&empty, &frame.flash);
     let name = field!(AddOpenid.kind);
@@ -182,21 +187,19 @@ pub fn openid_page(frame: Frame, groups: Vec<GroupView>) -> AnyView {
         card("confidential", t!("console-app-client-type", "confidential-hint")),
         card(PUBLIC, t!("console-app-client-type", "public-hint")),
     ];
-    let kind = view! { <Fieldset legend=t!("console-app-client-type")>{cards}</Fieldset> };
+    let kind = view! { <Fieldset legend=t!("console-type")>{cards}</Fieldset> };
     let fields = (fields.name(), fields.redirect_uris(), kind, initial_fields(groups, &frame.flash)).into_any();
-    form_page(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
+    form_view(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
 }
 
 fn form(action: &'static str, fields: AnyView) -> AnyView {
     view! {
-        <div class="application-form">
-            <Form action label=t!("console-app-add") cancel=Page::AdminApplications.path()>{fields}</Form>
-        </div>
+        <FormPanel action label=t!("console-app-add") cancel=Page::AdminApplications.path()>{fields}</FormPanel>
     }
     .into_any()
 }
 
-fn form_page(frame: Frame, title: String, content: AnyView) -> AnyView {
-    let parents = vec![Choice::new(t!("console-app-add"), CHOICE.path())];
+fn form_view(frame: Frame, title: String, content: AnyView) -> AnyView {
+    let parents = vec![NavLink::new(t!("console-app-add"), CHOICE.path())];
     view! { <ConsolePage frame title parents>{content}</ConsolePage> }.into_any()
 }

@@ -3,10 +3,11 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use crate::admin::application_profile::ApplicationProfile;
-use crate::admin::console::components::{Banner, Choice, ConsolePage, Menu, When, application_url, url};
+use crate::admin::console::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, url};
 use crate::admin::console::{Frame, action_summary, authorize};
 use crate::admin::{ApplicationView, ConnectionKind};
 use crate::applications::{Source, Warning};
+use crate::i18n::SLOT;
 use crate::ui::prelude::*;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,10 +26,11 @@ impl Tab {
     /// Returns the value of the parameter `tab`.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Overview | Self::Settings => "",
+            Self::Overview => "",
             Self::People => "people",
             Self::Connection => "connection",
             Self::Activity => "activity",
+            Self::Settings => "settings",
         }
     }
 
@@ -41,8 +43,10 @@ impl Tab {
     }
 
     pub fn url_with(self, id: &str, parameters: &[(&str, &str)]) -> String {
-        let page = if self == Self::Settings { Page::AdminApplicationSettings } else { Page::AdminApplication };
-        url(page, &[&[("id", id), ("tab", self.name())], parameters].concat())
+        match self {
+            Self::Settings => url(Page::AdminApplicationSettings, &[&[("id", id)], parameters].concat()),
+            _ => url(Page::AdminApplication, &[&[("id", id), ("tab", self.name())], parameters].concat()),
+        }
     }
 
     fn label(self) -> String {
@@ -50,15 +54,10 @@ impl Tab {
             Self::Overview => t!("console-overview"),
             Self::People => t!("console-people"),
             Self::Connection => t!("console-app-connection"),
-            Self::Activity => t!("console-app-activity"),
+            Self::Activity => t!("console-activity"),
             Self::Settings => t!("console-settings"),
         }
     }
-}
-
-/// Returns the parameter `id` of the page that is being loaded.
-pub fn requested_id() -> String {
-    query("id").unwrap_or_default()
 }
 
 pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
@@ -66,8 +65,8 @@ pub fn can_change(frame: &Frame, application: &ApplicationView) -> bool {
 }
 
 /// Returns the breadcrumb of a page below that of an application.
-pub fn parents(application: &ApplicationView) -> Vec<Choice> {
-    vec![Choice::new(&application.name, application_url(&application.id))]
+pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
+    vec![NavLink::new(&application.name, application_url(&application.id))]
 }
 
 /// Describes an action on the application with this id for a step-up.
@@ -100,13 +99,14 @@ pub fn address(application: &ApplicationView) -> String {
     ::url::Url::parse(&first).ok().and_then(|uri| uri.host_str().map(str::to_owned)).unwrap_or(first)
 }
 
-pub fn application_page(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: AnyView) -> AnyView {
+/// Renders the header and the tabs around the `content` of a tab.
+pub fn view(frame: &Frame, profile: &ApplicationProfile, current: Tab, content: AnyView) -> AnyView {
     let application = &profile.application;
     let tab = |tab: Tab| {
-        let choice = Choice::new(tab.label(), tab.url(&application.id)).current(tab == current);
+        let choice = NavLink::new(tab.label(), tab.url(&application.id)).current(tab == current);
         if tab == Tab::People { choice.count(profile.admitted) } else { choice }
     };
-    let tabs: Vec<Choice> = Tab::ALL.map(tab).into();
+    let tabs: Vec<NavLink> = Tab::ALL.map(tab).into();
     let title = application.name.clone();
     let emblem = view! { <Monogram name=title.clone() /> }.into_any();
     let badges = [kind_name(application.connection)].into_iter().chain(source_name(application.source));
@@ -120,7 +120,9 @@ pub fn application_page(frame: &Frame, profile: &ApplicationProfile, current: Ta
 fn lede(frame: &Frame, application: &ApplicationView) -> AnyView {
     let now = frame.now;
     let last_request = match application.last_request_at.clone() {
-        Some(at) => view! { {t!("console-app-last-request", "label")}" "<When at=Some(at) now /> }.into_any(),
+        Some(at) => {
+            embed(&t!("console-app-last-request", "at", time = SLOT), view! { <TimeOrNever at=Some(at) now /> })
+        }
         None => t!("console-app-no-request").into_any(),
     };
     view! { <bdi>{address(application)}</bdi>" · "{last_request} }.into_any()
@@ -136,8 +138,8 @@ fn actions(frame: &Frame, profile: &ApplicationProfile) -> AnyView {
     });
     let more = can_change(frame, &profile.application).then(|| {
         let links = vec![
-            Choice::new(t!("console-app-edit"), url(Page::AdminApplicationSettings, &id)),
-            Choice::new(t!("console-app-delete"), url(Page::AdminDeleteApplication, &id)),
+            NavLink::new(t!("console-app-edit"), url(Page::AdminApplicationSettings, &id)),
+            NavLink::new(t!("console-app-delete"), url(Page::AdminDeleteApplication, &id)),
         ];
         view! { <Menu id="more" label=t!("console-more") links /> }
     });

@@ -38,6 +38,11 @@ impl Proxy {
         Self::ALL.into_iter().find(|proxy| proxy.name().eq_ignore_ascii_case(name)).unwrap_or(Self::Nginx)
     }
 
+    /// Returns the hosts that [`Self::files`] should name, but leaves out.
+    pub fn omitted_hosts(self, hosts: &[String]) -> Vec<&str> {
+        hosts.iter().map(String::as_str).filter(|host| self == Self::Haproxy && is_wildcard(host)).collect()
+    }
+
     /// Returns the name and the text of each file, for a portal at `address` and an application with these hosts.
     /// Wildcards are left out, because each proxy writes them in its own way.
     pub fn files(self, address: SocketAddr, hosts: &[String]) -> Vec<(&'static str, String)> {
@@ -47,11 +52,15 @@ impl Proxy {
             Self::Traefik => deploy_files!("traefik.yml"),
             Self::Haproxy => deploy_files!("haproxy.cfg", "haproxy.lua"),
         };
-        let exact: Vec<&str> = hosts.iter().map(String::as_str).filter(|host| !host.starts_with('*')).collect();
+        let exact: Vec<&str> = hosts.iter().map(String::as_str).filter(|host| !is_wildcard(host)).collect();
         let hosts = if exact.is_empty() { EXAMPLE_HOST.to_owned() } else { exact.join(" ") };
         let fill_in = |text: &str| text.replace(EXAMPLE_ADDRESS, &address.to_string()).replace(EXAMPLE_HOST, &hosts);
         files.iter().map(|(name, text)| (*name, fill_in(text))).collect()
     }
+}
+
+fn is_wildcard(host: &str) -> bool {
+    host.starts_with('*')
 }
 
 #[cfg(test)]
@@ -68,6 +77,16 @@ mod tests {
         for proxy in Proxy::ALL {
             let text = text(proxy, &["notes.example.org"]);
             assert!(text.contains("10.0.0.5:8000") && !text.contains(":3000"), "{}", proxy.name());
+        }
+    }
+
+    #[test]
+    fn wildcards_are_reported_as_omitted_by_each_proxy_whose_files_name_hosts() {
+        let hosts = ["a.example.org".to_owned(), "*.example.net".to_owned()];
+        for proxy in Proxy::ALL {
+            let names_hosts = text(proxy, &["a.example.org"]).contains("a.example.org");
+            let expected = if names_hosts { vec!["*.example.net"] } else { Vec::new() };
+            assert_eq!(proxy.omitted_hosts(&hosts), expected, "{}", proxy.name());
         }
     }
 

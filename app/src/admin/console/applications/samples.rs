@@ -3,19 +3,17 @@
 use postern_core::model::Role;
 
 use super::access::{self, Access, access_column};
-use super::check::{Answer, Check, check_page};
+use super::check::{self, Answer, Check};
 use super::connection::{connection_tab, proxy_tab};
-use super::list::{ListQuery, list_page};
-use super::page::{Tab, application_page};
+use super::list::{self, ListQuery};
+use super::page::{self, Tab};
 use super::proxies::Proxy;
-use super::refusals::Refusal;
+use super::refusals::RefusedRequest;
 use super::{delete, new, people, secrets, settings, tabs};
-use crate::admin::application_profile::{
-    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PersonName,
-};
+use crate::admin::application_profile::{AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings};
 use crate::admin::console::Frame;
 use crate::admin::console::audit::sample_entries;
-use crate::admin::{AccountPage, ApplicationCredentials, ApplicationView, ConnectionKind, RefusalView};
+use crate::admin::{AccountPage, ApplicationCredentials, ApplicationView, ConnectionKind, NamedPerson, RefusalView};
 use crate::applications::{AccessVerdict, ApplicationFields, RemoteUser, Source, Warning};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
@@ -27,17 +25,17 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         samples.add(format!("admin-{name}"), page, || view(frame(page, Role::Administrator)));
     };
     let all = ListQuery::default();
-    add("applications", Page::AdminApplications, &|frame| list_page(frame, &all, vec![forge(), wiki()]));
-    add("applications-none", Page::AdminApplications, &|frame| list_page(frame, &all, Vec::new()));
-    add("application-new", Page::AdminNewApplication, &new::choice_page);
+    add("applications", Page::AdminApplications, &|frame| list::view(frame, &all, vec![forge(), wiki()]));
+    add("applications-none", Page::AdminApplications, &|frame| list::view(frame, &all, Vec::new()));
+    add("application-new", Page::AdminNewApplication, &new::choice_view);
     add("application-new-proxy", Page::AdminNewProxyApplication, &|frame| {
-        new::proxy_page(frame, Vec::new(), &portal())
+        new::proxy_view(frame, Vec::new(), &portal())
     });
-    add("application-new-openid", Page::AdminNewOpenIdApplication, &|frame| new::openid_page(frame, Vec::new()));
-    add("application-check", Page::AdminCheckAccess, &|frame| check_page(frame, check()));
-    add("application-replace-secret", Page::AdminReplaceSecret, &|frame| secrets::replace_page(frame, &forge()));
-    add("application-remove-secret", Page::AdminRemoveSecret, &|frame| secrets::remove_page(frame, &forge()));
-    add("application-delete", Page::AdminDeleteApplication, &|frame| delete::delete_page(frame, &forge(), admitted()));
+    add("application-new-openid", Page::AdminNewOpenIdApplication, &|frame| new::openid_view(frame, Vec::new()));
+    add("application-check", Page::AdminCheckAccess, &|frame| check::view(frame, check()));
+    add("application-replace-secret", Page::AdminReplaceSecret, &|frame| secrets::replace_view(frame, &forge()));
+    add("application-remove-secret", Page::AdminRemoveSecret, &|frame| secrets::remove_view(frame, &forge()));
+    add("application-delete", Page::AdminDeleteApplication, &|frame| delete::view(frame, &forge(), admitted()));
     add("application-credentials", Page::AdminNewOpenIdApplication, &|frame| {
         let credentials = ApplicationCredentials {
             id: forge().id,
@@ -46,7 +44,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
             client_secret: Some("9f".repeat(32).into()),
             warnings: Vec::new(),
         };
-        secrets::credentials_page(frame, forge().name, credentials)
+        secrets::credentials_view(frame, forge().name, credentials)
     });
 }
 
@@ -55,9 +53,8 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let frame = frame(Page::AdminApplication, Role::Administrator);
         let start_url = Some("https://app.example.org/".to_owned());
         let profile = ApplicationProfile { application, refusals: Vec::new(), start_url, admitted: 1 };
-        samples.add(format!("admin-{name}"), frame.page, || {
-            application_page(&frame, &profile, tab, content(&frame, &profile))
-        });
+        samples
+            .add(format!("admin-{name}"), frame.page, || page::view(&frame, &profile, tab, content(&frame, &profile)));
     };
     let overview = |frame: &Frame, profile: &ApplicationProfile| {
         let main = access_column(frame, &profile.application, Access::default());
@@ -128,8 +125,8 @@ fn wiki() -> ApplicationView {
     }
 }
 
-fn ada() -> PersonName {
-    PersonName { id: "AQEBAQEBAQEBAQEBAQEBAQ".into(), name: "Ada Lovelace".into() }
+fn ada() -> NamedPerson {
+    NamedPerson { id: [1; 16].into(), display_name: Some("Ada Lovelace".into()), user_name: "ada".into() }
 }
 
 fn admitted() -> AdmittedPeople {
@@ -138,7 +135,7 @@ fn admitted() -> AdmittedPeople {
     AdmittedPeople { items: vec![ada], next: Some("cursor".into()), total: 51, offset: 0 }
 }
 
-fn refusals() -> Vec<Refusal> {
+fn refusals() -> Vec<RefusedRequest> {
     let request = RefusalView {
         at: at().rfc3339(),
         account: None,
@@ -148,11 +145,12 @@ fn refusals() -> Vec<Refusal> {
         value: Some("https://forge.example.org/".into()),
     };
     let of_ada = RefusalView { error: "level_too_low".into(), level: Some(3), value: None, ..request.clone() };
-    vec![Refusal { request: of_ada, person: Some(ada()) }, Refusal { request, person: None }]
+    vec![RefusedRequest { request: of_ada, person: Some(ada()) }, RefusedRequest { request, person: None }]
 }
 
 fn check() -> Check {
-    let PersonName { id, name } = ada();
+    let id = ada().id.to_string();
+    let name = ada().name().to_owned();
     let claims = [("name".into(), name.as_str().into())].into_iter().collect();
     let answer = Answer { id, name, is_invited: false, verdict: AccessVerdict::Allowed { level: 2 }, claims };
     Check {

@@ -2,12 +2,12 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::connection::client_values;
-use super::page::{parents, requested_id, summarize};
+use super::connection::{client_values, scopes};
+use super::page::{parents, summarize};
 use crate::admin::console::components::{
-    Banner, Bullets, Choice, Confirmation, ConsolePage, CopyValue, Panel, SCRIPTS, application_url,
+    Banner, Bullets, Confirmation, ConsolePage, CopyValue, NavLink, Panel, SCRIPTS, application_url,
 };
-use crate::admin::console::{Frame, authorize, done, load};
+use crate::admin::console::{Frame, authorize, done, load, requested_id};
 use crate::admin::{AdminService, ApplicationCredentials, ApplicationView, Result};
 use crate::applications::{Source, Warning};
 use crate::ui::prelude::*;
@@ -17,8 +17,8 @@ const REMOVE: Page = Page::AdminRemoveSecret;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(REPLACE, || load(REPLACE, load_question))
-        .page(REMOVE, || load(REMOVE, load_question))
+        .page(REPLACE, || load(REPLACE, load_page))
+        .page(REMOVE, || load(REMOVE, load_page))
         .form::<ReplaceSecret>(Page::AdminApplication, &[field!(ReplaceSecret.id)])
         .with_summary(async |form: ReplaceSecret| summarize(t!("console-app-replace-secret"), &form.id).await)
         .form::<RemovePreviousSecret>(Page::AdminApplication, &[field!(RemovePreviousSecret.id)])
@@ -27,16 +27,16 @@ pub fn routes() -> Routes {
         })
 }
 
-async fn load_question(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
     let application = admin.application(&requested_id()).await?.application;
     let has_secret = application.source == Source::Store && application.settings.public == Some(false);
     let has_previous = application.warnings.contains(&Warning::PreviousSecret);
     Ok(match (frame.page, has_secret, has_previous) {
         (REPLACE, true, false) => {
-            Reply::page(t!("console-app-replace-secret"), SCRIPTS, replace_page(frame, &application))
+            Reply::page(t!("console-app-replace-secret"), SCRIPTS, replace_view(frame, &application))
         }
-        (REMOVE, true, true) => Reply::page(t!("console-app-remove-secret"), SCRIPTS, remove_page(frame, &application)),
+        (REMOVE, true, true) => Reply::page(t!("console-app-remove-secret"), SCRIPTS, remove_view(frame, &application)),
         _ => Reply::redirect_to(&application_url(&application.id)),
     })
 }
@@ -56,7 +56,7 @@ async fn remove_previous_secret(id: Input) -> UiResult {
     Ok(done(Page::AdminApplication, t!("console-app-remove-secret", "done")).for_id(id.text()))
 }
 
-pub fn replace_page(frame: Frame, application: &ApplicationView) -> AnyView {
+pub fn replace_view(frame: Frame, application: &ApplicationView) -> AnyView {
     let title = t!("console-app-replace-secret-question", name = application.name.as_str());
     let parents = parents(application);
     let hidden = vec![(field!(ReplaceSecret.id), application.id.clone())];
@@ -73,7 +73,7 @@ pub fn replace_page(frame: Frame, application: &ApplicationView) -> AnyView {
     .into_any()
 }
 
-pub fn remove_page(frame: Frame, application: &ApplicationView) -> AnyView {
+pub fn remove_view(frame: Frame, application: &ApplicationView) -> AnyView {
     let name = application.name.as_str();
     let title = t!("console-app-remove-secret-question", name = name);
     let text = t!("console-app-remove-secret-text", name = name);
@@ -91,10 +91,10 @@ pub fn remove_page(frame: Frame, application: &ApplicationView) -> AnyView {
 
 /// Answers a form with the values of the application of this name. A secret is never put into a redirect.
 pub fn show_credentials(frame: Frame, name: String, credentials: ApplicationCredentials) -> Reply {
-    Reply::page(t!("console-app-values"), SCRIPTS, credentials_page(frame, name, credentials))
+    Reply::page(t!("console-app-values"), SCRIPTS, credentials_view(frame, name, credentials))
 }
 
-pub fn credentials_page(frame: Frame, name: String, credentials: ApplicationCredentials) -> AnyView {
+pub fn credentials_view(frame: Frame, name: String, credentials: ApplicationCredentials) -> AnyView {
     let ApplicationCredentials { id, issuer, client_secret, warnings, .. } = credentials;
     let text = if warnings.contains(&Warning::PreviousSecret) {
         t!("console-app-secret-replaced", name = name.as_str())
@@ -102,13 +102,14 @@ pub fn credentials_page(frame: Frame, name: String, credentials: ApplicationCred
         t!("console-app-added-openid", name = name.as_str())
     };
     let href = application_url(&id);
-    let parents = vec![Choice::new(name, &href)];
+    let parents = vec![NavLink::new(name, &href)];
     let values = client_values(&issuer.unwrap_or_default(), &id);
     let value = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
     let panel = view! {
         <Panel is_narrow=true is_padded=true>
             <Banner tone=Tone::Positive>{text}</Banner>
             {values}
+            {scopes()}
             <CopyValue id="secret" label=t!("console-app-secret") value />
             <p class="strong">{t!("console-app-secret", "once")}</p>
             <div class="actions"><ButtonLink label=t!("console-app-done") href /></div>

@@ -2,11 +2,11 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::fields::{Fields, entries};
+use super::fields::{Fields, entries, host_entries};
 use super::new::client_type;
-use super::page::{Tab, application_page, can_change, requested_id, summarize};
-use crate::admin::console::components::{Banner, Form, Panel, SCRIPTS, Select};
-use crate::admin::console::{Frame, authorize, done, load};
+use super::page::{self, Tab, can_change, summarize};
+use crate::admin::console::components::{Banner, FormPanel, Panel, SCRIPTS, Select};
+use crate::admin::console::{Frame, authorize, done, load, requested_id};
 use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};
 use crate::applications::{Algorithm, ApplicationFields, Source};
 use crate::i18n::time;
@@ -29,16 +29,16 @@ const FIELDS: [&str; 11] = [
 ];
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_settings)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
+    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
 }
 
-async fn load_settings(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let profile = admin.application_profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
         admin.require(ManageAccounts)?;
     }
     let content = settings_tab(&frame, &profile.application);
-    Ok(Reply::page(&profile.application.name, SCRIPTS, application_page(&frame, &profile, Tab::Settings, content)))
+    Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, Tab::Settings, content)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/change", protocol = HtmlForm)]
@@ -67,7 +67,7 @@ async fn change(
     let common =
         ApplicationFields { name: text(&name), description: text(&description), url: text(&url), ..Default::default() };
     let fields = match saved.connection {
-        ConnectionKind::ReverseProxy => ApplicationFields { hosts: Some(entries(&hosts)), ..common },
+        ConnectionKind::ReverseProxy => ApplicationFields { hosts: Some(host_entries(&hosts)), ..common },
         ConnectionKind::OpenId => ApplicationFields {
             redirect_uris: Some(entries(&redirect_uris)),
             allow_http: Some(allow_http.is_checked()),
@@ -86,15 +86,15 @@ async fn change(
 }
 
 async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
-    let allows_http = form.allow_http.is_checked().then(|| t!("console-app-allow-http"));
+    let allows_http = form.allow_http.is_checked().then(|| t!("console-settings-yes"));
     Ok(summarize(t!("console-app-save"), &form.id)
         .await?
         .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-app-description"), form.description.text())
+        .detail(t!("console-description"), form.description.text())
         .detail(t!("console-app-start-page"), form.url.text())
         .detail(t!("console-app-hosts"), form.hosts.text())
         .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-        .detail(t!("console-settings"), allows_http.unwrap_or_default())
+        .detail(t!("console-app-allow-http"), allows_http.unwrap_or_default())
         .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
         .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
         .detail(t!("console-app-algorithm"), form.algorithm.text()))
@@ -131,22 +131,17 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
         }
     };
     let fields = vec![fields.name(), fields.description(), fields.start_page(), connection];
-    view! {
-        <div class="application-form">
-            <Form action=Change::PATH hidden label=t!("console-app-save")>{fields}</Form>
-        </div>
-    }
-    .into_any()
+    view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any()
 }
 
 fn facts(settings: &ApplicationFields) -> AnyView {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
     let facts = [
         (t!("console-name"), settings.name.clone()),
-        (t!("console-app-description"), settings.description.clone()),
+        (t!("console-description"), settings.description.clone()),
         (t!("console-app-start-page"), settings.url.clone()),
         (t!("console-app-hosts"), list(&settings.hosts)),
-        (t!("console-app-client-type"), settings.public.map(client_type)),
+        (t!("console-type"), settings.public.map(client_type)),
         (t!("console-app-redirect-uris"), list(&settings.redirect_uris)),
         (t!("console-app-post-logout-uris"), list(&settings.post_logout_redirect_uris)),
         (t!("console-app-backchannel-uri"), settings.backchannel_logout_uri.clone()),

@@ -4,14 +4,14 @@ use postern_core::model::Permission::ReadAuditLog;
 
 use super::access::{Access, access_column};
 use super::connection::{connection_panel, connection_tab};
-use super::page::{Tab, application_page, requested_id, warnings};
+use super::page::{self, Tab, warnings};
 use super::people::people_tab;
 use super::proxies::Proxy;
-use super::refusals::{Refusal, load_refusals, refusals_panel};
+use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
 use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
 use crate::admin::console::audit::event_list;
-use crate::admin::console::components::{Columns, Panel, SCRIPTS, url};
-use crate::admin::console::{Frame, load};
+use crate::admin::console::components::{Columns, Panel, SCRIPTS, quiet_link, url};
+use crate::admin::console::{Frame, load, requested_id};
 use crate::admin::{AdminService, AuditEntry, AuditQuery, Result};
 use crate::ui::prelude::*;
 
@@ -21,15 +21,16 @@ const PAGE: Page = Page::AdminApplication;
 const RECENT_REFUSALS: usize = 4;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_tab))
+    Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_tab(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
     let profile = admin.application_profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());
     let content = match tab {
-        Tab::Overview | Tab::Settings => {
+        Tab::Settings => return Ok(Reply::redirect_to(&tab.url(id))),
+        Tab::Overview => {
             let access = Access::load(&admin, &profile.application).await?;
             let settings = admin.connection_settings().await?;
             let refusals = load_refusals(&admin, &profile.refusals, RECENT_REFUSALS).await?;
@@ -54,7 +55,7 @@ async fn load_tab(admin: AdminService, mut frame: Frame) -> Result<Reply> {
             activity_tab(&frame, id, events, refusals)
         }
     };
-    Ok(Reply::page(&profile.application.name, SCRIPTS, application_page(&frame, &profile, tab, content)))
+    Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, tab, content)))
 }
 
 pub fn overview_tab(
@@ -62,7 +63,7 @@ pub fn overview_tab(
     profile: &ApplicationProfile,
     main: AnyView,
     settings: &ConnectionSettings,
-    refusals: Vec<Refusal>,
+    refusals: Vec<RefusedRequest>,
 ) -> AnyView {
     let application = &profile.application;
     let all = (!refusals.is_empty()).then(|| Tab::Activity.url(&application.id));
@@ -71,11 +72,16 @@ pub fn overview_tab(
 }
 
 /// `events` is `None` if the operator may not read the audit log.
-pub fn activity_tab(frame: &Frame, id: &str, events: Option<Vec<AuditEntry>>, refusals: Vec<Refusal>) -> AnyView {
+pub fn activity_tab(
+    frame: &Frame,
+    id: &str,
+    events: Option<Vec<AuditEntry>>,
+    refusals: Vec<RefusedRequest>,
+) -> AnyView {
     let side = refusals_panel(refusals, None, frame.now);
     let Some(events) = events else { return side };
     let href = url(Page::AdminAudit, &[("application", id)]);
-    let actions = view! { <ButtonLink label=t!("console-app-open-audit-log") href kind=Kind::Quiet /> }.into_any();
+    let actions = quiet_link(t!("console-open-audit-log"), href);
     let events = event_list(events, frame.now);
     view! { <Columns side><Panel title=t!("console-app-events") actions>{events}</Panel></Columns> }.into_any()
 }

@@ -58,7 +58,7 @@ impl Category {
             Self::Failures => t!("console-audit-kind-failures"),
             Self::Warnings => t!("console-audit-kind-warnings"),
             Self::Sessions => t!("console-audit-kind-sessions"),
-            Self::Methods => t!("console-audit-kind-methods"),
+            Self::Methods => t!("console-person-methods"),
             Self::Accounts => t!("console-audit-kind-accounts"),
             Self::Groups => t!("console-audit-kind-groups"),
             Self::Settings => t!("console-audit-kind-settings"),

@@ -21,7 +21,7 @@ const DATES: &str = "dates";
 /// The parameters of the page and of its export. Those that are not set are empty.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default)]
-pub struct Selection {
+pub struct AuditFilters {
     pub search: String,
     pub account: String,
     pub application: String,
@@ -34,13 +34,19 @@ pub struct Selection {
     pub until: String,
 }
 
-impl Selection {
+impl AuditFilters {
     /// Reads the query of the page that is being rendered.
     pub fn of_page() -> Self {
-        let [search, account, application, action, since, until] =
-            ["search", "account", "application", "action", "since", "until"]
-                .map(|name| query(name).unwrap_or_default());
-        Self { search, account, application, action, period: query("period"), since, until }
+        let text = |name| query(name).unwrap_or_default();
+        Self {
+            search: text("search"),
+            account: text("account"),
+            application: text("application"),
+            action: text("action"),
+            period: query("period"),
+            since: text("since"),
+            until: text("until"),
+        }
     }
 
     fn period(&self) -> &str {
@@ -150,21 +156,21 @@ impl Period {
 }
 
 /// Returns the row of filters. `total_people` may be more than `choices` has.
-pub fn filter_form(selection: &Selection, choices: AuditChoices, total_people: usize) -> AnyView {
-    let lists = lists(selection, choices, total_people).map(FilterList::view);
-    let clear = (!selection.is_empty()).then(
+pub fn filter_form(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> AnyView {
+    let lists = lists(filters, choices, total_people).map(FilterList::view);
+    let clear = (!filters.is_empty()).then(
         || view! { <ButtonLink label=t!("console-audit-clear") href=Page::AdminAudit.path() kind=Kind::Quiet /> },
     );
     let date = |name: &'static str, label: String, value: &str| {
         view! { <TextField name label value kind="date" presence=Presence::Optional /> }.into_any()
     };
-    let [since, until] = selection.dates();
+    let [since, until] = filters.dates();
     let dates = (date("since", t!("console-audit-since"), since), date("until", t!("console-audit-until"), until));
     view! {
         <form method="get" action=Page::AdminAudit.path() class="filters" id=FORM_ID novalidate=true>
-            {search_field(selection.search.clone())}
+            {search_field(filters.search.clone())}
             {Vec::from(lists)}
-            <div class="filter-dates">{dates}</div>
+            <div class="filter-dates inline-field">{dates}</div>
             <Submit label=t!("console-audit-apply") kind=Kind::Outlined />
             {clear}
         </form>
@@ -183,7 +189,7 @@ fn search_field(value: String) -> AnyView {
     .into_any()
 }
 
-fn lists(selection: &Selection, choices: AuditChoices, total_people: usize) -> [FilterList<'_>; 4] {
+fn lists(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> [FilterList<'_>; 4] {
     let periods = Period::ALL.map(|period| (period.name().to_owned(), period.label()));
     let hint = (choices.people.len() < total_people).then(|| t!("console-audit-search-for-others"));
     let people = choices.people.into_iter().map(|person| match person.display_name {
@@ -196,23 +202,23 @@ fn lists(selection: &Selection, choices: AuditChoices, total_people: usize) -> [
             label: t!("console-audit-period"),
             any: t!("console-audit-any-time"),
             options: periods.into_iter().chain([(DATES.to_owned(), t!("console-audit-period-dates"))]).collect(),
-            chosen: selection.period(),
+            chosen: filters.period(),
             hint: None,
         },
         FilterList {
             name: "account",
-            label: t!("console-audit-person"),
+            label: t!("console-person"),
             any: t!("console-audit-any-person"),
             options: people.collect(),
-            chosen: &selection.account,
+            chosen: &filters.account,
             hint,
         },
         FilterList {
             name: "application",
-            label: t!("console-audit-application"),
+            label: t!("console-app"),
             any: t!("console-audit-any-application"),
             options: choices.applications.into_iter().map(|application| (application.id, application.name)).collect(),
-            chosen: &selection.application,
+            chosen: &filters.application,
             hint: None,
         },
         FilterList {
@@ -220,7 +226,7 @@ fn lists(selection: &Selection, choices: AuditChoices, total_people: usize) -> [
             label: t!("console-audit-kind"),
             any: t!("console-audit-any-kind"),
             options: Category::ALL.map(|category| (category.name().to_owned(), category.label())).into(),
-            chosen: &selection.action,
+            chosen: &filters.action,
             hint: None,
         },
     ]
@@ -269,8 +275,8 @@ mod tests {
 
     fn days(period: Option<&str>, now: &str) -> [String; 2] {
         let period = period.map(str::to_owned);
-        let selection = Selection { period, since: "2020-05-06".to_owned(), ..Selection::default() };
-        let query = selection.to_query(now.parse().expect("a time")).expect("a period");
+        let filters = AuditFilters { period, since: "2020-05-06".to_owned(), ..AuditFilters::default() };
+        let query = filters.to_query(now.parse().expect("a time")).expect("a period");
         [query.since, query.until].map(Option::unwrap_or_default)
     }
 

@@ -5,16 +5,16 @@ use postern_core::model::Timestamp;
 use super::category::mark;
 use super::sentence::sentence;
 use crate::admin::AuditEntry;
-use crate::admin::console::components::{Empty, level_name, url};
+use crate::admin::console::components::{EmptyState, level_name, url};
 use crate::audit::epoch_day;
-use crate::i18n::time;
+use crate::i18n::{self, time};
 use crate::ui::prelude::*;
 
 /// Returns the rows of the entries of [`audit_entries`](crate::admin::AdminService::audit_entries), or an empty state.
 #[expect(clippy::needless_pass_by_value, reason = "pages hand over what they have loaded")]
 pub fn event_list(entries: Vec<AuditEntry>, now: Timestamp) -> AnyView {
     if entries.is_empty() {
-        return view! { <Empty icon=IconName::FileText title=t!("console-audit-no-events") /> }.into_any();
+        return view! { <EmptyState icon=IconName::FileText title=t!("console-audit-no-events") /> }.into_any();
     }
     let days = entries.chunk_by(|a, b| epoch_day(a.event.at) == epoch_day(b.event.at));
     let days = days.enumerate().map(|(index, entries)| {
@@ -44,9 +44,10 @@ fn exact_time(at: Timestamp) -> String {
 fn row(entry: &AuditEntry) -> AnyView {
     let event = &entry.event;
     let (name, tone) = mark(event.action);
-    let times = (event.count > 1).then(|| view! { " "<Badge text=t!("console-audit-times", count = event.count) /> });
+    let times = (event.count > 1)
+        .then(|| view! { " "<Badge text=t!("console-audit-times", count = i18n::number(event.count)) /> });
     let summary = view! {
-        <span class="visually-hidden">{t!("console-audit-details")}" "</span>
+        <span class="visually-hidden">{t!("console-details")}" "</span>
         <span class="event-network">{event.network.clone()}</span>
         <Icon name=IconName::ChevronDown />
     };
@@ -69,12 +70,12 @@ fn details(entry: &AuditEntry) -> AnyView {
     let facts = [
         (t!("console-audit-time"), Some(exact_time(event.at))),
         (t!("console-audit-actor"), event.actor.name.clone()),
-        (t!("console-audit-token"), event.actor.token.as_ref().map(|token| token.name.clone())),
+        (t!("console-api-token"), event.actor.token.as_ref().map(|token| token.name.clone())),
         (t!("console-audit-level"), event.level.map(level_name)),
         (t!("console-audit-subject"), subject.map(|subject| subject.user_name.clone())),
-        (t!("console-audit-address"), event.address.as_ref().map(ToString::to_string)),
+        (t!("console-email-address"), event.address.as_ref().map(ToString::to_string)),
         (t!("console-audit-recorded-name"), event.application.clone().filter(is_renamed)),
-        (t!("console-audit-details"), event.detail.clone()),
+        (t!("console-details"), event.detail.clone()),
         (t!("console-audit-network"), event.network.clone()),
         (t!("console-audit-request"), event.request_id.clone()),
     ];

@@ -13,19 +13,20 @@ use axum::routing::get;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::engine::Paged;
-use postern_core::model::Permission;
+use postern_core::model::{Permission, Timestamp};
 
 pub use category::Category;
 pub use list::event_list;
 #[cfg(test)]
 pub use samples::{sample_entries, samples};
 
-use self::filters::{FORM_ID, Selection, filter_form};
-use super::components::{Choice, ConsolePage, Empty, Menu, Pager, SCRIPTS};
+use self::filters::{AuditFilters, FORM_ID, filter_form};
+use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager, SCRIPTS};
 use super::download::download;
 use super::{Frame, authorize, done, load};
 use crate::admin::api::{ExportQuery, export_response};
-use crate::admin::audit::{AuditChoices, PAGE_SIZE};
+use crate::admin::audit::AuditChoices;
+use crate::admin::views::PAGE_SIZE;
 use crate::admin::{AdminRefusal, AdminService, AuditEntry, Authorizer, Result};
 use crate::audit::time_of_id;
 use crate::i18n;
@@ -37,13 +38,13 @@ const EXPORT: &str = "/admin/audit/export";
 
 pub fn routes(authorizer: &Authorizer) -> Routes {
     let authorizer = authorizer.clone();
-    let export = move |site, selection, format, request| export(authorizer.clone(), site, selection, format, request);
+    let export = move |site, filters, format, request| export(authorizer.clone(), site, filters, format, request);
     Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Verify>(PAGE, &[]).route(EXPORT, get(export))
 }
 
 /// What the page shows.
 struct Listing {
-    selection: Selection,
+    filters: AuditFilters,
     choices: AuditChoices,
     /// `None` if a filter is invalid.
     found: Option<Paged<AuditEntry>>,
@@ -52,29 +53,37 @@ struct Listing {
 
 async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
     admin.require(Permission::ReadAuditLog)?;
-    let selection = Selection::of_page();
+    let filters = AuditFilters::of_page();
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();
-    let found = async { admin.audit_entries(&selection.to_query(frame.now)?, cursor).await }.await;
-    let found = frame.or_show(found)?;
+    let found = frame.or_show(find_events(&admin, &filters, cursor, frame.now).await)?;
     let shown = found.iter().flat_map(|page| &page.items).flat_map(|entry| entry.actor.iter().chain(&entry.subject));
-    let relevant = shown.map(|person| person.id).chain(selection.account.parse().ok()).collect();
+    let relevant = shown.map(|person| person.id).chain(filters.account.parse().ok()).collect();
     let choices = admin.audit_choices(relevant).await?;
     let status = if found.is_some() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
-    let listing = Listing { selection, choices, found, is_first_page };
+    let listing = Listing { filters, choices, found, is_first_page };
     Ok(Reply::page(t!("console-audit-log"), SCRIPTS, view(frame, listing)).status(status))
+}
+
+async fn find_events(
+    admin: &AdminService,
+    filters: &AuditFilters,
+    cursor: Option<String>,
+    now: Timestamp,
+) -> Result<Paged<AuditEntry>> {
+    admin.audit_entries(&filters.to_query(now)?, cursor).await
 }
 
 async fn export(
     authorizer: Authorizer,
     State(site): State<Site>,
-    Query(selection): Query<Selection>,
+    Query(filters): Query<AuditFilters>,
     Query(format): Query<ExportQuery>,
     request: Parts,
 ) -> Response {
-    let page = selection.url("");
+    let page = filters.url("");
     let now = site.now();
-    let file = |admin| async move { export_response(&admin, &selection.to_query(now)?, format).await };
+    let file = |admin| async move { export_response(&admin, &filters.to_query(now)?, format).await };
     download(&authorizer, &site, &request, &page, file).await
 }
 
@@ -84,23 +93,23 @@ async fn verify() -> UiResult {
     if !result.problems.is_empty() {
         return Err(AdminRefusal::AuditLogModified(result.problems).into());
     }
-    let count = i18n::number(result.events.try_into().unwrap_or(usize::MAX));
+    let count = i18n::number(result.events);
     Ok(done(PAGE, t!("console-audit-intact", count = count)))
 }
 
 fn view(frame: Frame, listing: Listing) -> AnyView {
-    let Listing { selection, choices, found, is_first_page } = listing;
-    let filters = filter_form(&selection, choices, frame.totals.people);
+    let Listing { filters, choices, found, is_first_page } = listing;
+    let form = filter_form(&filters, choices, frame.totals.people);
     let results = found.map(|found| {
-        let pager = pager(&selection, &found, is_first_page);
+        let pager = pager(&filters, &found, is_first_page);
         let events = match &found.next {
-            _ if !found.items.is_empty() || selection.is_empty() => event_list(found.items, frame.now),
-            Some(_) => view! { <Empty icon=IconName::Search title=t!("console-audit-no-match-yet") /> }.into_any(),
-            None => view! { <Empty icon=IconName::Search title=t!("console-audit-no-match") /> }.into_any(),
+            _ if !found.items.is_empty() || filters.is_empty() => event_list(found.items, frame.now),
+            Some(_) => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match-yet") /> }.into_any(),
+            None => view! { <EmptyState icon=IconName::Search title=t!("console-audit-no-match") /> }.into_any(),
         };
         (events, pager)
     });
-    view! { <ConsolePage frame title=t!("console-audit-log") actions=actions()>{filters}{results}</ConsolePage> }
+    view! { <ConsolePage frame title=t!("console-audit-log") actions=actions()>{form}{results}</ConsolePage> }
         .into_any()
 }
 
@@ -116,7 +125,7 @@ fn actions() -> AnyView {
     view! {
         {default_button}
         <ButtonForm action=Verify::PATH label=t!("console-audit-verify") kind=Kind::Outlined />
-        <Menu id="export" label=t!("console-audit-export") icon=IconName::Download>
+        <Menu id="export" label=t!("console-export") icon=IconName::Download>
             <p>{t!("console-audit-export-hint")}</p>
             {formats}
         </Menu>
@@ -125,18 +134,18 @@ fn actions() -> AnyView {
 }
 
 /// A short page with a cursor means that the search has stopped before the start of the log, which the pager says.
-fn pager(selection: &Selection, found: &Paged<AuditEntry>, is_first_page: bool) -> Option<AnyView> {
+fn pager(filters: &AuditFilters, found: &Paged<AuditEntry>, is_first_page: bool) -> Option<AnyView> {
     let (summary, next) = match found.next.as_deref() {
         None if is_first_page => return None,
         None => (t!("console-audit-end"), None),
         Some(cursor) if found.items.len() == PAGE_SIZE => {
-            (String::new(), Some(Choice::new(t!("console-audit-older"), selection.url(cursor))))
+            (String::new(), Some(NavLink::new(t!("console-audit-older"), filters.url(cursor))))
         }
         Some(cursor) => {
             let searched = time_of_id(cursor).map(|at| t!("console-audit-searched-back", time = i18n::time::full(at)));
-            (searched.unwrap_or_default(), Some(Choice::new(t!("console-audit-search-older"), selection.url(cursor))))
+            (searched.unwrap_or_default(), Some(NavLink::new(t!("console-audit-search-older"), filters.url(cursor))))
         }
     };
-    let first = (!is_first_page).then(|| selection.url(""));
+    let first = (!is_first_page).then(|| filters.url(""));
     Some(view! { <Pager summary first next /> }.into_any())
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_core::engine::Paged;
 use postern_core::factor::totp;
 
-use super::filters::Selection;
+use super::filters::AuditFilters;
 use super::{Listing, PAGE, view};
 use crate::admin::audit::AuditChoices;
 use crate::admin::console::Frame;
@@ -14,15 +14,15 @@ use crate::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
 use crate::ui::samples::{Samples, at};
 
 pub fn samples(samples: &mut Samples, frame: &Frame) {
-    let mut add = |name: &str, selection, items, next: &str| {
+    let mut add = |name: &str, filters, items, next: &str| {
         let choices = AuditChoices { people: vec![ada(), bruno()], applications: vec![wiki()] };
         let found = Some(Paged { items, next: Some(next.to_owned()).filter(|next| !next.is_empty()) });
-        let listing = Listing { selection, choices, found, is_first_page: true };
+        let listing = Listing { filters, choices, found, is_first_page: true };
         samples.add(name, PAGE, || view(Frame { page: PAGE, ..frame.clone() }, listing));
     };
-    add("admin-audit", Selection::default(), sample_entries(), "");
-    let selection = Selection { application: wiki().id, since: "2026-01-01".to_owned(), ..Selection::default() };
-    add("admin-audit-nothing-yet", selection, Vec::new(), "01a0c4506c00");
+    add("admin-audit", AuditFilters::default(), sample_entries(), "");
+    let filters = AuditFilters { application: wiki().id, since: "2026-01-01".to_owned(), ..AuditFilters::default() };
+    add("admin-audit-nothing-yet", filters, Vec::new(), "01a0c4506c00");
 }
 
 pub fn sample_entries() -> Vec<AuditEntry> {

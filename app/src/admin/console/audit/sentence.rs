@@ -8,6 +8,7 @@ use postern_core::model::FactorKind;
 
 use crate::admin::console::components::{application_url, level_name, person_url};
 use crate::admin::{AuditEntry, NamedPerson};
+use crate::audit::detail::{is_expiry, parse_new_level, parse_renaming};
 use crate::audit::{Action, ActorKind, AuditEvent};
 use crate::i18n::{self, SLOT};
 use crate::ui::prelude::*;
@@ -58,7 +59,7 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationChanged if is_from_file => {
             with_slots!("console-event-file-application-changed", application)
         }
-        Action::ApplicationChanged if new_level(event).is_some() => {
+        Action::ApplicationChanged if parse_new_level(detail(event)).is_some() => {
             with_slots!("console-event-application-level-changed", actor, application, level)
         }
         Action::ApplicationChanged => with_slots!("console-event-application-changed", actor, application),
@@ -78,7 +79,7 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),
         Action::CommandRun => with_slots!("console-event-command-run", actor, name),
-        Action::EventsDropped if detail(event).ends_with("retention") => t!("console-event-events-expired"),
+        Action::EventsDropped if is_expiry(detail(event)) => t!("console-event-events-expired"),
         Action::EventsDropped => t!("console-event-events-dropped"),
         Action::FactorAdded => with_slots!("console-event-factor-added", actor, name),
         Action::FactorAnomaly => with_slots!("console-event-factor-anomaly", subject),
@@ -92,7 +93,7 @@ fn template(event: &AuditEvent) -> String {
         Action::FactorThrottled => with_slots!("console-event-factor-throttled", subject, method),
         Action::FactorVerified => with_slots!("console-event-factor-verified", actor, method),
         Action::FactorsReset => with_slots!("console-event-factors-reset", actor, subject),
-        Action::GroupChanged if renaming(event).is_some() => {
+        Action::GroupChanged if parse_renaming(detail(event)).is_some() => {
             with_slots!("console-event-group-renamed", actor, old, new)
         }
         Action::GroupChanged => with_slots!("console-event-group-changed", actor, name),
@@ -153,10 +154,10 @@ fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
         "address" => bold(address.or_else(|| event.detail.clone())),
         "name" => bold(event.detail.clone().or_else(|| event.factor.as_ref().map(ToString::to_string))),
         "method" => method(event.factor.as_ref()).into_any(),
-        "level" => bold(new_level(event).map(level_name)),
+        "level" => bold(parse_new_level(detail(event)).map(level_name)),
         "role" => bold(detail(event).parse().ok().map(i18n::role)),
-        "old" => bold(renaming(event).map(|(old, _)| old.to_owned())),
-        "new" => bold(renaming(event).map(|(_, new)| new.to_owned())),
+        "old" => bold(parse_renaming(detail(event)).map(|(old, _)| old.to_owned())),
+        "new" => bold(parse_renaming(detail(event)).map(|(_, new)| new.to_owned())),
         _ => bold(None),
     }
 }
@@ -172,7 +173,7 @@ fn actor(entry: &AuditEntry) -> AnyView {
             (before, bold(actor.name.clone()), after).into_any()
         }
         ActorKind::AdminPassword => t!("console-event-by-password").into_any(),
-        ActorKind::Anonymous => t!("console-event-by-somebody").into_any(),
+        ActorKind::Anonymous => t!("console-event-by-someone").into_any(),
         ActorKind::Demo => t!("console-event-by-demo").into_any(),
         ActorKind::System => "Postern".into_any(),
     }
@@ -192,16 +193,6 @@ fn method(kind: Option<&FactorKind>) -> String {
 
 fn detail(event: &AuditEvent) -> &str {
     event.detail.as_deref().unwrap_or_default()
-}
-
-/// Returns the level of an application, if nothing else was changed with it.
-fn new_level(event: &AuditEvent) -> Option<u8> {
-    detail(event).strip_prefix("level ")?.parse().ok()
-}
-
-/// Returns the old and the new name of a group. Neither can contain a space.
-fn renaming(event: &AuditEvent) -> Option<(&str, &str)> {
-    detail(event).split_once(" to ")
 }
 
 fn person(person: &NamedPerson) -> AnyView {

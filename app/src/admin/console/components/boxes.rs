@@ -58,6 +58,17 @@ fn section_header(title: String, note: Option<AnyView>, actions: Option<AnyView>
     .into_any()
 }
 
+/// Renders a link in the header of a panel or a section.
+pub fn quiet_link(label: String, href: String) -> AnyView {
+    view! { <ButtonLink label href kind=Kind::Quiet /> }.into_any()
+}
+
+/// Like [`quiet_link`], with the title of the section for those who hear the label alone.
+pub fn section_link(label: String, section: &str, href: String) -> AnyView {
+    let described = t!("console-action-on", action = label.as_str(), name = section);
+    view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any()
+}
+
 /// A list of [`Item`]s.
 #[component]
 pub fn Items(children: Children) -> impl IntoView {
@@ -88,7 +99,7 @@ pub fn Item(
 
 /// Stands in for a list without items. `children` lead to creating the first.
 #[component]
-pub fn Empty(
+pub fn EmptyState(
     icon: IconName,
     #[prop(into)] title: String,
     #[prop(optional, into)] text: Option<String>,
@@ -105,15 +116,16 @@ pub fn Empty(
     .into_any()
 }
 
+/// Stands in for the list of a [`Panel`] or a [`Section`], where an [`EmptyState`] would be too large.
+#[component]
+pub fn EmptyLine(#[prop(into)] text: String) -> impl IntoView {
+    view! { <p class="empty-line">{text}</p> }.into_any()
+}
+
 /// A statement about the object of the page, on a tinted band.
 #[component]
 pub fn Banner(tone: Tone, #[prop(optional)] action: Option<AnyView>, children: Children) -> impl IntoView {
-    let name = match tone {
-        Tone::Positive => IconName::Check,
-        Tone::Neutral => IconName::Alert,
-        Tone::Warning => IconName::Warning,
-        Tone::Negative => IconName::Ban,
-    };
+    let name = tone.icon();
     view! { <div class=tone.class("banner")><Icon name /><div>{children()}</div>{action}</div> }.into_any()
 }
 

@@ -1,5 +1,6 @@
 //! Forms, and the fields that only the console has.
 
+use super::boxes::Panel;
 use super::marks::Count;
 use crate::ui::prelude::*;
 
@@ -26,6 +27,20 @@ pub fn Form(
         </PostForm>
     }
     .into_any()
+}
+
+/// A [`Form`] in a narrow panel of its own.
+#[component]
+pub fn FormPanel(
+    #[prop(into)] action: String,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    #[prop(into)] label: String,
+    #[prop(optional)] kind: Kind,
+    #[prop(optional, into)] cancel: Option<String>,
+    children: Children,
+) -> impl IntoView {
+    let form = view! { <Form action hidden label kind nostrip:cancel=cancel>{children()}</Form> }.into_any();
+    view! { <Panel is_narrow=true is_padded=true>{form}</Panel> }.into_any()
 }
 
 #[component]

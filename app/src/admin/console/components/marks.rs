@@ -1,8 +1,10 @@
 //! Small things that stand in a line of text or in a cell.
 
 use postern_core::model::Timestamp;
+use postern_core::rules::level;
 
 use super::urls::{application_url, person_url};
+use crate::admin::AccountState;
 use crate::i18n;
 use crate::ui::prelude::*;
 
@@ -24,11 +26,31 @@ pub fn Status(
     view! { <span class=tone.class("status")>{mark}<span>{text}</span></span> }.into_any()
 }
 
+/// The state of an account.
+#[component]
+pub fn AccountStateBadge(
+    state: AccountState,
+    /// In a list most people are active, so only the other states stand out.
+    #[prop(optional)]
+    is_in_list: bool,
+) -> impl IntoView {
+    let (text, tone) = match state {
+        AccountState::Invited => (t!("console-people-status", "invited"), Tone::Warning),
+        AccountState::Active => (t!("console-people-status", "active"), Tone::Positive),
+        AccountState::Disabled => (t!("console-people-status", "disabled"), Tone::Neutral),
+    };
+    if is_in_list && state == AccountState::Active {
+        view! { <Status text tone /> }.into_any()
+    } else {
+        view! { <Badge text tone /> }.into_any()
+    }
+}
+
 /// Returns the name of a level, 1 to 3.
 pub fn level_name(level: u8) -> String {
     match level {
-        0 | 1 => t!("console-level-email"),
-        2 => t!("console-level-second-factor"),
+        ..=level::EMAIL_CODE => t!("console-level-email"),
+        level::SECOND_FACTOR => t!("console-level-second-factor"),
         _ => t!("console-level-passkey"),
     }
 }
@@ -71,7 +93,7 @@ pub fn Tags(names: Vec<String>) -> impl IntoView {
 
 /// A time from a view (RFC 3339), relative to `now` if it is recent. Without one, it says "Never".
 #[component]
-pub fn When(#[prop(into)] at: Option<String>, now: Timestamp) -> impl IntoView {
+pub fn TimeOrNever(#[prop(into)] at: Option<String>, now: Timestamp) -> impl IntoView {
     match at.and_then(|at| at.parse().ok()) {
         Some(at) => view! { <RelativeTime at now /> }.into_any(),
         None => t!("console-never").into_any(),

@@ -1,4 +1,4 @@
-//! The components from which all pages of the console are built. `style/console/` has a stylesheet for each file.
+//! The components from which all pages of the console are built. Their styles are in `style/console/`.
 
 mod boxes;
 mod forms;
@@ -6,7 +6,9 @@ mod marks;
 mod page;
 mod pickers;
 mod table;
+mod text;
 mod urls;
+mod verdict;
 
 pub use boxes::*;
 pub use forms::*;
@@ -14,4 +16,6 @@ pub use marks::*;
 pub use page::*;
 pub use pickers::*;
 pub use table::*;
+pub use text::*;
 pub use urls::*;
+pub use verdict::*;

@@ -2,12 +2,11 @@
 
 use postern_core::model::Permission;
 
-use super::boxes::Panel;
-use super::forms::Form;
+use super::forms::FormPanel;
 use super::marks::Count;
 use crate::admin::AdminRefusal;
 use crate::admin::console::Frame;
-use crate::applications::InvalidField;
+use crate::admin::console::refusal::explain;
 use crate::i18n::{self, Message};
 use crate::ui::prelude::*;
 
@@ -16,14 +15,14 @@ pub const SCRIPTS: &[&str] = &["local-time.js", "copy.js", "filter.js"];
 
 /// One of several links that switch what a page shows: a tab, a filter chip or an entry of a menu.
 #[derive(Clone, Debug, Default)]
-pub struct Choice {
+pub struct NavLink {
     pub label: String,
     pub href: String,
     pub count: Option<usize>,
     pub is_current: bool,
 }
 
-impl Choice {
+impl NavLink {
     pub fn new(label: impl Into<String>, href: impl Into<String>) -> Self {
         Self { label: label.into(), href: href.into(), ..Self::default() }
     }
@@ -50,7 +49,7 @@ pub fn ConsolePage(
     #[prop(into)] title: String,
     /// The pages between the section of the sidebar and this one.
     #[prop(optional)]
-    parents: Vec<Choice>,
+    parents: Vec<NavLink>,
     /// An avatar or a monogram before the title.
     #[prop(optional)]
     emblem: Option<AnyView>,
@@ -63,12 +62,12 @@ pub fn ConsolePage(
     /// Buttons and menus, of which at most one is filled.
     #[prop(optional)]
     actions: Option<AnyView>,
-    #[prop(optional)] tabs: Vec<Choice>,
+    #[prop(optional)] tabs: Vec<NavLink>,
     children: Children,
 ) -> impl IntoView {
     let sidebar = sidebar(&frame);
     let section = sidebar.lists.iter().flatten().find(|link| link.is_current && link.path != frame.page.path());
-    let trail = section.map(|link| Choice::new(&link.label, link.path)).into_iter().chain(parents);
+    let trail = section.map(|link| NavLink::new(&link.label, link.path)).into_iter().chain(parents);
     let trail: Vec<_> =
         trail.map(|page| view! { <li>{page.link(None)}<Icon name=IconName::ChevronRight /></li> }).collect();
     let breadcrumb = (!trail.is_empty()).then(|| {
@@ -142,26 +141,6 @@ fn outcome(flash: &FlashMessage) -> Option<AnyView> {
     Some(view! { <Note note /><Bullets items=details /> }.into_any())
 }
 
-/// Names a setting of an application by the label of its field, rather than as the admin API does.
-fn explain(refusal: &AdminRefusal) -> String {
-    let field = match refusal {
-        AdminRefusal::InvalidApplication(field) => field,
-        AdminRefusal::InvalidHost { host, problem } => return problem.describe(host),
-        _ => return refusal.message(),
-    };
-    let label = match field {
-        InvalidField::Name => t!("console-name"),
-        InvalidField::Description => t!("console-app-description"),
-        InvalidField::Url => t!("console-app-start-page"),
-        InvalidField::Hosts => t!("console-app-hosts"),
-        InvalidField::RedirectUris => t!("console-app-redirect-uris"),
-        InvalidField::PostLogoutRedirectUris => t!("console-app-post-logout-uris"),
-        InvalidField::BackchannelLogoutUri => t!("console-app-backchannel-uri"),
-        _ => return refusal.message(),
-    };
-    t!("console-app-invalid", label = label, expectation = field.expectation())
-}
-
 /// A bulleted list, or nothing if there are no items.
 #[component]
 pub fn Bullets(items: Vec<String>) -> impl IntoView {
@@ -188,6 +167,5 @@ pub fn Confirmation(
     cancel: String,
     children: Children,
 ) -> impl IntoView {
-    view! { <Panel is_narrow=true is_padded=true><Form action hidden label kind cancel>{children()}</Form></Panel> }
-        .into_any()
+    view! { <FormPanel action hidden label kind cancel>{children()}</FormPanel> }.into_any()
 }

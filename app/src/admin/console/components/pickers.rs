@@ -2,6 +2,7 @@
 
 use super::forms::CheckboxChip;
 use crate::admin::{AccountPage, AccountQuery, AccountState, AccountSummary, AdminService, GroupView, Result};
+use crate::i18n;
 use crate::ui::prelude::*;
 use crate::users::AccountOrder;
 
@@ -45,7 +46,7 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
     let label = t!("console-search-groups");
     view! {
         <details class="more-options">
-            <summary>{t!("console-choose-from-groups", count = chips.len())}</summary>
+            <summary>{t_count!("console-choose-from-groups", count = chips.len())}</summary>
             <input class="input" type="search" hidden=true data-filter="" placeholder=label.clone() aria-label=label />
             <div class="options">{chips}</div>
         </details>
@@ -84,7 +85,7 @@ pub fn PersonPicker(
     let hint = if items.is_empty() {
         Some(t!("console-picker-nobody"))
     } else {
-        (total > items.len()).then(|| t!("console-picker-first", shown = items.len(), total = total))
+        (total > items.len()).then(|| t!("console-picker-first", shown = items.len(), total = i18n::number(total)))
     };
     let option = |person: AccountSummary| {
         let reason = unavailable.iter().find(|(id, _)| *id == person.id).map(|(_, reason)| reason.clone());
@@ -107,11 +108,11 @@ pub fn PersonPicker(
 }
 
 fn person_option(input: AnyView, person: AccountSummary, reason: Option<String>) -> AnyView {
-    let name = person.display_name.unwrap_or(person.user_name);
+    let name = person.name().to_owned();
     let note = reason.or_else(|| match person.state {
-        AccountState::Invited => Some(t!("console-picker-invited")),
+        AccountState::Invited => Some(t!("console-people-status", "invited")),
         AccountState::Active => None,
-        AccountState::Disabled => Some(t!("console-picker-disabled")),
+        AccountState::Disabled => Some(t!("console-people-status", "disabled")),
     });
     let avatar = view! { <Avatar name=name.clone() /> };
     view! {

@@ -1,7 +1,9 @@
 //! Lists: the filters above a table, the table, and the pager below it.
 
 use super::forms::Hidden;
-use super::page::Choice;
+use super::page::NavLink;
+use crate::admin::views::PAGE_SIZE;
+use crate::i18n;
 use crate::ui::prelude::*;
 
 /// Where a column goes on a phone, on which each row has two lines.
@@ -76,6 +78,7 @@ impl Column {
 #[component]
 pub fn Table(columns: Vec<Column>, rows: Vec<Vec<AnyView>>) -> impl IntoView {
     let row = |cells: Vec<AnyView>| {
+        debug_assert_eq!(cells.len(), columns.len(), "a row has one cell for each column");
         let cells = cells.into_iter().zip(&columns);
         let cells = cells.map(|(cell, column)| view! { <td class=column.place.class()>{cell}</td> });
         view! { <tr>{cells.collect_view()}</tr> }
@@ -94,12 +97,44 @@ pub fn Table(columns: Vec<Column>, rows: Vec<Vec<AnyView>>) -> impl IntoView {
 
 /// What a page of a list shows, and the links to other pages of it.
 #[component]
-pub fn Pager(#[prop(into)] summary: String, first: Option<String>, next: Option<Choice>) -> impl IntoView {
+pub fn Pager(#[prop(into)] summary: String, first: Option<String>, next: Option<NavLink>) -> impl IntoView {
     let first = first.map(|href| view! { <ButtonLink label=t!("console-first-page") href kind=Kind::Outlined /> });
-    let next = next.map(|Choice { label, href, .. }| {
+    let next = next.map(|NavLink { label, href, .. }| {
         view! { <a class=Kind::Outlined.class() href=href rel="next">{label}<Icon name=IconName::ChevronRight /></a> }
     });
     view! { <div class="pager"><p>{summary}</p>{first}{next}</div> }.into_any()
+}
+
+/// Returns the summary of a page with `shown` rows, after `offset` rows on earlier pages.
+pub fn range_summary(offset: usize, shown: usize, total: usize) -> String {
+    let first = i18n::number(offset + 1);
+    let last = i18n::number(offset + shown);
+    t!("console-range", first = first, last = last, total = i18n::number(total))
+}
+
+/// Returns the parameter `offset` of the page that is being loaded, for [`paged_table`].
+pub fn requested_offset() -> usize {
+    query("offset").and_then(|offset| offset.parse().ok()).unwrap_or_default()
+}
+
+/// Shows the page of `items` that begins at `offset`, and its pager. Past the end, it shows the first page.
+///
+/// `url` returns the URL of the list for a value of the parameter `offset`, which is empty for the first page.
+pub fn paged_table<T>(
+    columns: Vec<Column>,
+    items: Vec<T>,
+    offset: usize,
+    row: impl Fn(T) -> Vec<AnyView>,
+    url: impl Fn(&str) -> String,
+) -> AnyView {
+    let total = items.len();
+    let offset = if offset < total { offset } else { 0 };
+    let rows: Vec<_> = items.into_iter().skip(offset).take(PAGE_SIZE).map(row).collect();
+    let end = offset + rows.len();
+    let summary = range_summary(offset, rows.len(), total);
+    let first = (offset > 0).then(|| url(""));
+    let next = (end < total).then(|| NavLink::new(t!("console-next"), url(&end.to_string())));
+    view! { <Table columns rows /><Pager summary first next /> }.into_any()
 }
 
 /// The row above a list, for a [`Search`], [`Chips`] and menus.
@@ -132,7 +167,7 @@ pub fn Search(
 
 /// Filters of which one applies.
 #[component]
-pub fn Chips(choices: Vec<Choice>) -> impl IntoView {
+pub fn Chips(choices: Vec<NavLink>) -> impl IntoView {
     choices.into_iter().map(|choice| choice.link(Some("chip"))).collect_view().into_any()
 }
 
@@ -160,7 +195,7 @@ pub fn Menu(
     #[prop(into)] label: String,
     #[prop(optional)] trigger: Trigger,
     #[prop(optional)] icon: Option<IconName>,
-    #[prop(optional)] links: Vec<Choice>,
+    #[prop(optional)] links: Vec<NavLink>,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let text =

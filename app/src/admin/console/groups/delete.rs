@@ -73,10 +73,10 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
     let omitted = group.members.saturating_sub(members.len());
     let others = (omitted > 0).then(|| {
         let href = url(Page::AdminPeople, &[("group", &group.name)]);
-        view! { <li><a href=href>{t!("console-group-more-members", count = omitted)}</a></li> }
+        view! { <li><a href=href>{t_count!("console-group-more-members", count = omitted)}</a></li> }
     });
     let member = |person: AccountSummary| {
-        let name = person.display_name.unwrap_or(person.user_name);
+        let name = person.name().to_owned();
         let is_invited = person.state == AccountState::Invited;
         view! { <li><PersonLink id=person.id name is_invited /></li> }
     };
@@ -84,7 +84,7 @@ fn confirmation(group: GroupView, members: Vec<AccountSummary>) -> AnyView {
         view! { <p>{t!("console-delete-group", "unused")}</p> }.into_any()
     } else {
         view! {
-            <p class="strong">{t!("console-delete-group", "members", count = group.members)}</p>
+            <p class="strong">{t_count!("console-delete-group", "members", count = group.members)}</p>
             <ul class="name-list">{members.into_iter().map(member).collect_view()}{others}</ul>
             <p>{t!("console-delete-group", "effect")}</p>
         }

@@ -1,11 +1,11 @@
 //! A group, with its members and the applications that it opens.
 
-use postern_core::model::Permission::{ManageAccounts, ManageRoles};
+use postern_core::model::Permission::ManageAccounts;
 
 use super::{application_list, members_of, requested_group};
 use crate::admin::console::components::{
-    Choice, Column, Columns, ConsolePage, Empty, Filters, Pager, Panel, PersonLink, Place, SCRIPTS, Search, Status,
-    Table, url,
+    AccountStateBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, PersonLink,
+    Place, SCRIPTS, Search, Table, quiet_link, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{
@@ -38,12 +38,12 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 
 pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails, members: Members) -> AnyView {
     let actions = frame.has(ManageAccounts).then(|| actions(&group.id)).into_any();
-    let count = t!("console-group-member-count", count = group.members);
+    let count = t_count!("console-group-member-count", count = group.members);
     let description = group.description.clone().map(|text| view! { <bdi>{text}</bdi>" · " });
     let lede = view! { {description}<span class="one-line">{count}</span> }.into_any();
     let side = applications_panel(applications);
     let members = if group.members == 0 {
-        view! { <Panel><Empty icon=IconName::Users title=t!("console-group-no-members") /></Panel> }.into_any()
+        view! { <Panel><EmptyState icon=IconName::Users title=t!("console-group-no-members") /></Panel> }.into_any()
     } else {
         member_list(&frame, &group, members)
     };
@@ -55,46 +55,45 @@ fn actions(id: &str) -> AnyView {
     let href = |page: Page| url(page, &[("id", id)]);
     view! {
         <ButtonLink label=t!("console-edit") href=href(Page::AdminEditGroup) kind=Kind::Outlined />
-        <ButtonLink label=t!("console-group-delete") href=href(Page::AdminDeleteGroup) kind=Kind::Danger />
+        <ButtonLink label=t!("console-delete") href=href(Page::AdminDeleteGroup) kind=Kind::Danger />
         <ButtonLink label=t!("console-group-add-people") href=href(Page::AdminAddMembers) icon=IconName::Plus />
     }
     .into_any()
 }
 
 fn applications_panel(applications: Vec<GroupApplication>) -> AnyView {
-    let is_padded = applications.is_empty();
     let content = if applications.is_empty() {
-        view! { <p class="quiet">{t!("console-group-opens-nothing")}</p> }.into_any()
+        view! { <EmptyLine text=t!("console-group-opens-nothing") /> }.into_any()
     } else {
         application_list(applications)
     };
-    view! { <Panel title=t!("console-group-opens") is_padded>{content}</Panel> }.into_any()
+    view! { <Panel title=t!("console-group-opens")>{content}</Panel> }.into_any()
 }
 
 fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page, people }: Members) -> AnyView {
     let first = (!is_first_page).then(|| url(PAGE, &[("id", &group.id), ("search", &search)]));
     let next = people.next.map(|cursor| {
-        Choice::new(t!("console-next"), url(PAGE, &[("id", &group.id), ("search", &search), ("cursor", &cursor)]))
+        NavLink::new(t!("console-next"), url(PAGE, &[("id", &group.id), ("search", &search), ("cursor", &cursor)]))
     });
-    let summary = t!("console-group-member-count", count = people.total);
+    let summary = t_count!("console-group-member-count", count = people.total);
     let pager = (first.is_some() || next.is_some()).then(|| view! { <Pager summary first next /> });
     let mut columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-group-member-email"), Place::SecondLine),
-        Column::new(t!("console-group-member-status"), Place::End),
+        Column::new(t!("console-email"), Place::SecondLine),
+        Column::new(t!("console-status"), Place::End),
     ];
     columns.extend(frame.has(ManageAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
     let rows: Vec<_> = people.items.into_iter().map(|person| row(frame, group, person)).collect();
     let table = if rows.is_empty() {
-        view! { <Empty icon=IconName::Search title=t!("console-picker-nobody") /> }.into_any()
+        view! { <EmptyState icon=IconName::Search title=t!("console-picker-nobody") /> }.into_any()
     } else {
         view! { <Table columns rows /> }.into_any()
     };
     let hidden = vec![("id", group.id.clone())];
     let in_list = url(Page::AdminPeople, &[("group", &group.name)]);
-    let actions = view! { <ButtonLink label=t!("console-group-in-people") href=in_list kind=Kind::Quiet /> }.into_any();
+    let actions = quiet_link(t!("console-group-in-people"), in_list);
     view! {
-        <Filters><Search page=PAGE label=t!("console-picker-search") value=search hidden /></Filters>
+        <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
         <Panel title=t!("console-group-members") actions>{table}</Panel>
         {pager}
     }
@@ -102,26 +101,21 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
 }
 
 fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView> {
-    let name = person.display_name.unwrap_or(person.user_name);
-    let may_remove = frame.has(ManageAccounts) && (person.role.is_none() || frame.has(ManageRoles));
+    let name = person.name().to_owned();
+    let may_remove = frame.may_change(person.role.is_some(), ManageAccounts);
     let remove = may_remove.then(|| {
         let parameters = [("action", "remove-group"), ("to", &group.name), ("person", &person.id), ("from", &group.id)];
         let href = url(Page::AdminBulkAction, &parameters);
         let described = t!("console-group-remove", "described", name = name.as_str());
         view! { <ButtonLink label=t!("console-group-remove") href described kind=Kind::Quiet /> }
     });
-    let status = match person.state {
-        AccountState::Invited => view! { <Badge text=t!("console-picker-invited") tone=Tone::Warning /> }.into_any(),
-        AccountState::Active => {
-            view! { <Status text=t!("console-group-member-active") tone=Tone::Positive /> }.into_any()
-        }
-        AccountState::Disabled => view! { <Badge text=t!("console-picker-disabled") /> }.into_any(),
-    };
+    let status = view! { <AccountStateBadge state=person.state is_in_list=true /> }.into_any();
     let is_invited = person.state == AccountState::Invited;
-    vec![
+    let mut cells = vec![
         view! { <PersonLink id=person.id name is_invited /> }.into_any(),
         view! { <bdi>{person.address.address}</bdi> }.into_any(),
         status,
-        remove.into_any(),
-    ]
+    ];
+    cells.extend(frame.has(ManageAccounts).then(|| remove.into_any()));
+    cells
 }

@@ -3,7 +3,7 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use super::{parents, requested_group};
-use crate::admin::console::components::{Banner, ConsolePage, Form, Panel, SCRIPTS, group_url};
+use crate::admin::console::components::{Banner, ConsolePage, FormPanel, SCRIPTS, group_url};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
 use crate::admin::{AdminRefusal, AdminService, GroupDetails, GroupFields, Result};
 use crate::ui::prelude::*;
@@ -23,7 +23,7 @@ pub fn routes() -> Routes {
 
 async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-new-group"), SCRIPTS, new_view(frame)))
+    Ok(Reply::page(t!("console-create-group"), SCRIPTS, new_view(frame)))
 }
 
 async fn load_edit(admin: AdminService, frame: Frame) -> Result<Reply> {
@@ -40,7 +40,7 @@ async fn create_group(name: Input, description: Input) -> UiResult {
 async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
     Ok(action_summary(t!("console-create-group"))
         .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-group-description"), form.description.text()))
+        .detail(t!("console-description"), form.description.text()))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
@@ -62,7 +62,7 @@ async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
     Ok(action_summary(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)
         .detail(t!("console-name"), form.name.text())
-        .detail(t!("console-group-description"), form.description.text()))
+        .detail(t!("console-description"), form.description.text()))
 }
 
 fn fields(name: &Input, description: &Input) -> GroupFields {
@@ -70,14 +70,12 @@ fn fields(name: &Input, description: &Input) -> GroupFields {
 }
 
 pub fn new_view(frame: Frame) -> AnyView {
-    let fields = (name_field(&frame, ""), description_field(&frame, ""));
+    let fields = (name_field(&frame, CreateGroup::PATH, ""), description_field(&frame, CreateGroup::PATH, ""));
     view! {
-        <ConsolePage frame title=t!("console-new-group")>
-            <Panel is_narrow=true is_padded=true>
-                <Form action=CreateGroup::PATH label=t!("console-create-group") cancel=Page::AdminGroups.path()>
-                    {fields}
-                </Form>
-            </Panel>
+        <ConsolePage frame title=t!("console-create-group")>
+            <FormPanel action=CreateGroup::PATH label=t!("console-create-group") cancel=Page::AdminGroups.path()>
+                {fields}
+            </FormPanel>
         </ConsolePage>
     }
     .into_any()
@@ -90,24 +88,22 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
         view! { <Banner tone=Tone::Neutral>{t!("console-group-in-file")}</Banner> }.into_any()
     } else {
         let warning = view! { <Banner tone=Tone::Warning>{t!("console-group-rename-warning")}</Banner> };
-        (name_field(&frame, &group.name), warning).into_any()
+        (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()
     };
-    let description = description_field(&frame, group.description.as_deref().unwrap_or_default());
+    let description = description_field(&frame, ChangeGroup::PATH, group.description.as_deref().unwrap_or_default());
     let cancel = group_url(&group.id);
     let parents = parents(&group);
     view! {
         <ConsolePage frame title=t!("console-edit-group") parents>
-            <Panel is_narrow=true is_padded=true>
-                <Form action=ChangeGroup::PATH hidden label=t!("console-save") cancel>{name}{description}</Form>
-            </Panel>
+            <FormPanel action=ChangeGroup::PATH hidden label=t!("console-save") cancel>{name}{description}</FormPanel>
         </ConsolePage>
     }
     .into_any()
 }
 
-fn name_field(frame: &Frame, current: &str) -> AnyView {
+fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let name = field!(ChangeGroup.name);
-    let value = frame.flash.echoed(name).unwrap_or(current).to_owned();
+    let value = frame.entered(form, name, current);
     let refused = matches!(
         frame.flash.refusal_as::<AdminRefusal>(),
         Some(AdminRefusal::InvalidGroup(_) | AdminRefusal::GroupNameTaken(_) | AdminRefusal::GroupInFile(_))
@@ -116,9 +112,9 @@ fn name_field(frame: &Frame, current: &str) -> AnyView {
     view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
 }
 
-fn description_field(frame: &Frame, current: &str) -> AnyView {
+fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let name = field!(ChangeGroup.description);
-    let value = frame.flash.echoed(name).unwrap_or(current).to_owned();
+    let value = frame.entered(form, name, current);
     let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::invalid(name));
     let label = t!("console-group-description", "optional");
     view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }

@@ -3,7 +3,8 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use crate::admin::console::components::{
-    Choice, Column, ConsolePage, Empty, Filters, Pager, Place, SCRIPTS, Search, Table, group_url, url,
+    Column, ConsolePage, EmptyState, Filters, Place, SCRIPTS, Search, group_url, names_in_cell, paged_table,
+    requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminService, GroupView, Result};
@@ -11,11 +12,8 @@ use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminGroups;
 
-/// The number of groups on a page.
-const PAGE_SIZE: usize = 50;
-
-/// How many applications a row names.
-const MAX_NAMED: usize = 4;
+/// How many characters the applications of a row take, if it has several.
+const MAX_APPLICATIONS_WIDTH: usize = 48;
 
 pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
@@ -23,60 +21,51 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let search = query("search").unwrap_or_default();
-    let skip = query("skip").and_then(|skip| skip.parse().ok()).unwrap_or_default();
-    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().await?, &search, skip)))
+    let offset = requested_offset();
+    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().await?, &search, offset)))
 }
 
-/// Shows the groups that match `search`, without the first `skip` of them.
-pub fn view(frame: Frame, groups: Vec<GroupView>, search: &str, skip: usize) -> AnyView {
+/// Shows the groups that match `search`, without the first `offset` of them.
+pub fn view(frame: Frame, groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
     let create = frame.has(ManageAccounts).then(|| {
-        view! { <ButtonLink label=t!("console-new-group") href=Page::AdminNewGroup.path() icon=IconName::Plus /> }
+        view! { <ButtonLink label=t!("console-create-group") href=Page::AdminNewGroup.path() icon=IconName::Plus /> }
     });
     let content = if groups.is_empty() {
-        view! { <Empty icon=IconName::Users title=t!("console-no-groups") text=t!("console-groups-intro") /> }
+        view! { <EmptyState icon=IconName::Users title=t!("console-no-groups") text=t!("console-groups-intro") /> }
             .into_any()
     } else {
         let value = search.to_owned();
         let filters = view! { <Filters><Search page=PAGE label=t!("console-search-groups") value /></Filters> };
-        (filters, results(groups, search, skip)).into_any()
+        (filters, results(groups, search, offset)).into_any()
     };
     view! { <ConsolePage frame title=t!("console-groups") actions=create.into_any()>{content}</ConsolePage> }.into_any()
 }
 
-fn results(mut groups: Vec<GroupView>, search: &str, skip: usize) -> AnyView {
+fn results(mut groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
     let wanted = search.trim().to_lowercase();
     groups.retain(|group| group.description.iter().chain([&group.name]).any(|it| it.to_lowercase().contains(&wanted)));
-    let total = groups.len();
-    if total == 0 {
-        return view! { <Empty icon=IconName::Search title=t!("console-no-matching-groups") /> }.into_any();
+    if groups.is_empty() {
+        return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-groups") /> }.into_any();
     }
-    let skip = if skip < total { skip } else { 0 };
-    let end = total.min(skip + PAGE_SIZE);
-    let rows = groups.drain(skip..end).map(row).collect();
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-group-description"), Place::WideOnly),
+        Column::new(t!("console-description"), Place::WideOnly),
         Column::new(t!("console-group-members"), Place::End),
         Column::new(t!("console-applications"), Place::SecondLine),
     ];
-    let first = (skip > 0).then(|| url(PAGE, &[("search", search)]));
-    let next = url(PAGE, &[("search", search), ("skip", &end.to_string())]);
-    let next = (end < total).then(|| Choice::new(t!("console-next"), next));
-    view! { <Table columns rows /><Pager summary=t!("console-group-count", count = total) first next /> }.into_any()
+    paged_table(columns, groups, offset, row, |offset| url(PAGE, &[("search", search), ("offset", offset)]))
 }
 
-fn row(GroupView { id, name, description, members, mut applications }: GroupView) -> Vec<AnyView> {
-    let omitted = applications.len().saturating_sub(MAX_NAMED);
-    applications.truncate(MAX_NAMED);
-    let applications = match (applications.join(", "), omitted) {
-        (names, _) if names.is_empty() => t!("console-group-no-applications"),
-        (names, 0) => names,
-        (names, _) => format!("{names} +{omitted}"),
+fn row(GroupView { id, name, description, members, applications }: GroupView) -> Vec<AnyView> {
+    let applications = if applications.is_empty() {
+        t!("console-group-no-applications")
+    } else {
+        names_in_cell(&applications, MAX_APPLICATIONS_WIDTH)
     };
     vec![
         view! { <a class="named" href=group_url(&id)><bdi>{name}</bdi></a> }.into_any(),
         description.map(|text| view! { <bdi class="long-text">{text}</bdi> }).into_any(),
-        view! { <span class="one-line">{t!("console-group-member-count", count = members)}</span> }.into_any(),
+        view! { <span class="one-line">{t_count!("console-group-member-count", count = members)}</span> }.into_any(),
         applications.into_any(),
     ]
 }

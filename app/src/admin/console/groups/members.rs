@@ -1,6 +1,6 @@
 //! Choosing people to add to a group. The bulk action of the list of people then confirms and adds them.
 
-use postern_core::model::Permission::{ManageAccounts, ManageRoles};
+use postern_core::model::Permission::ManageAccounts;
 
 use super::{parents, requested_group};
 use crate::admin::console::components::{
@@ -33,8 +33,8 @@ pub fn view(
     let obstacle = |person: &AccountSummary| {
         let reason = if person.groups.contains(&name) {
             t!("console-group-already-member")
-        } else if person.role.is_some() && !frame.has(ManageRoles) {
-            t!("console-picker-has-role")
+        } else if !frame.may_change(person.role.is_some(), ManageAccounts) {
+            t!("console-people-status", "has-role")
         } else {
             return None;
         };
@@ -58,7 +58,7 @@ pub fn view(
     view! {
         <ConsolePage frame title=t!("console-group-add-people") parents>
             <Panel is_narrow=true is_padded=true>
-                <Filters><Search page=PAGE label=t!("console-picker-search") value=search hidden /></Filters>
+                <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
                 {form}
             </Panel>
         </ConsolePage>

@@ -10,7 +10,8 @@ pub mod samples;
 
 use postern_core::model::GroupName;
 
-use super::components::{ApplicationLink, Choice, Item, Items, group_url, level_name};
+use super::components::{ApplicationLink, Item, Items, NavLink, group_url, level_name};
+use crate::admin::console::requested_id;
 use crate::admin::{AccountPage, AccountQuery, AdminService, GroupApplication, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
 use crate::users::AccountOrder;
@@ -21,7 +22,7 @@ pub fn routes() -> Routes {
 
 /// Returns the group that the URL of the page names.
 async fn requested_group(admin: &AdminService) -> Result<GroupDetails> {
-    admin.group(&query("id").unwrap_or_default()).await
+    admin.group(&requested_id()).await
 }
 
 /// Returns a page of the members of a group, by name.
@@ -41,8 +42,8 @@ async fn members_of(
 }
 
 /// Returns the breadcrumb of a page that changes a group.
-fn parents(group: &GroupView) -> Vec<Choice> {
-    vec![Choice::new(&group.name, group_url(&group.id))]
+fn parents(group: &GroupView) -> Vec<NavLink> {
+    vec![NavLink::new(&group.name, group_url(&group.id))]
 }
 
 fn application_list(applications: Vec<GroupApplication>) -> AnyView {

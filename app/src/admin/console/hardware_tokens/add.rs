@@ -2,8 +2,9 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use crate::admin::console::components::{ConsolePage, FileField, Form, Panel, SCRIPTS, Select};
-use crate::admin::console::{Frame, MAX_LISTED, authorize, done, load};
+use crate::admin::console::components::{ConsolePage, FileField, FormPanel, SCRIPTS, Select};
+use crate::admin::console::refusal::invalid_field;
+use crate::admin::console::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load};
 use crate::admin::{AdminRefusal, AdminService, Result};
 use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use crate::import::FileProblem;
@@ -13,6 +14,7 @@ const LIST: Page = Page::AdminHardwareTokens;
 const IMPORT: Page = Page::AdminImportTokens;
 const NEW: Page = Page::AdminNewToken;
 
+/// The forms have no summary for a step-up, which must not keep their secrets. The page is shown again instead.
 pub fn routes() -> Routes {
     let echoed =
         [field!(Add.serial), field!(Add.encoding), field!(Add.kind), field!(Add.algorithm), field!(Add.digits)];
@@ -37,7 +39,7 @@ async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
 async fn import(file: Input, password: Input) -> UiResult {
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
-    Ok(done(LIST, authorize().await?.import_tokens(file, password).await?.describe(MAX_LISTED)))
+    Ok(done(LIST, authorize().await?.import_tokens(file, password).await?.describe(IMPORT_SUMMARY_LIMIT)))
 }
 
 /// `kind` is `hotp`, or `totp-` and the period.
@@ -56,7 +58,8 @@ async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm
         period: kind.next(),
         counter: None,
     };
-    let token = fields.validate().map_err(|reason| AdminRefusal::from(vec![FileProblem::new("", reason)]))?;
+    let token =
+        fields.validate_with(invalid_field).map_err(|reason| AdminRefusal::from(vec![FileProblem::new("", reason)]))?;
     let serial = token.serial.clone();
     let report = admin.add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
     if !report.skipped.is_empty() {
@@ -82,7 +85,7 @@ pub fn import_view(frame: Frame) -> AnyView {
             presence=Presence::Optional
         />
     };
-    form_page(
+    form_view(
         frame,
         t!("console-import-tokens"),
         Import::PATH,
@@ -94,7 +97,7 @@ pub fn import_view(frame: Frame) -> AnyView {
 pub fn new_view(frame: Frame) -> AnyView {
     let select = |name: &'static str, label: String, options: Vec<(&str, String)>| {
         let options = options.into_iter().map(|(value, label)| (value.to_owned(), label)).collect();
-        view! { <Select name label options chosen=frame.echoed(Add::PATH, name) /> }.into_any()
+        view! { <Select name label options chosen=frame.entered(Add::PATH, name, "") /> }.into_any()
     };
     let plain = |values: &[&'static str]| values.iter().map(|value| (*value, (*value).to_owned())).collect();
     let time_based = |seconds: u8| t!("console-token-totp", seconds = seconds);
@@ -102,11 +105,11 @@ pub fn new_view(frame: Frame) -> AnyView {
     let kinds = vec![("totp-30", time_based(30)), ("totp-60", time_based(60)), ("hotp", t!("console-token-hotp"))];
     let settings = [
         select(field!(Add.encoding), t!("console-token-seed-encoding"), encodings),
-        select(field!(Add.kind), t!("console-token-type"), kinds),
+        select(field!(Add.kind), t!("console-type"), kinds),
         select(field!(Add.algorithm), t!("console-token-algorithm"), plain(&["SHA1", "SHA256", "SHA512"])),
         select(field!(Add.digits), t!("console-token-digits"), plain(&["6", "8"])),
     ];
-    let serial = frame.echoed(Add::PATH, field!(Add.serial));
+    let serial = frame.entered(Add::PATH, field!(Add.serial), "");
     let fields = view! {
         <TextField label=t!("console-token-serial") name=field!(Add.serial) value=serial autocomplete="off" />
         <TextField
@@ -118,13 +121,13 @@ pub fn new_view(frame: Frame) -> AnyView {
         />
         <div class="field-pairs">{settings}</div>
     };
-    form_page(frame, t!("console-add-token"), Add::PATH, t!("console-add-token", "submit"), fields.into_any())
+    form_view(frame, t!("console-add-token"), Add::PATH, t!("console-add-token"), fields.into_any())
 }
 
-fn form_page(frame: Frame, title: String, action: &'static str, label: String, fields: AnyView) -> AnyView {
+fn form_view(frame: Frame, title: String, action: &'static str, label: String, fields: AnyView) -> AnyView {
     view! {
         <ConsolePage frame title>
-            <Panel is_narrow=true is_padded=true><Form action label cancel=LIST.path()>{fields}</Form></Panel>
+            <FormPanel action label cancel=LIST.path()>{fields}</FormPanel>
         </ConsolePage>
     }
     .into_any()

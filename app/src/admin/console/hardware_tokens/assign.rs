@@ -1,10 +1,10 @@
 //! Assigning a token to a person. The URL can name the token (`id`) or the person (`person`).
 
 use postern_core::engine::Paged;
-use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
 use crate::admin::console::components::{
-    ConsolePage, Empty, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, Select, find_people,
+    ConsolePage, EmptyState, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, Select, find_people,
 };
 use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, load};
 use crate::admin::{AccountPage, AdminRefusal, AdminService, InventoryToken, Result, TokenFilter};
@@ -30,9 +30,9 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(SupportAccounts)?;
-    let given = |field, parameter| frame.flash.echoed(field).map(str::to_owned).or_else(|| query(parameter));
-    let serial = given(field!(Assign.serial), "id").unwrap_or_default();
-    let person = given(field!(Assign.account), "person").unwrap_or_default();
+    let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
+    let serial = given(field!(Assign.serial), "id");
+    let person = given(field!(Assign.account), "person");
     let search = query("search");
     let people = find_people(&admin, search.as_deref().unwrap_or(&person)).await?;
     let tokens = admin.find_tokens(&TokenFilter { is_assigned: Some(false), ..TokenFilter::default() }, None).await?;
@@ -47,15 +47,15 @@ async fn assign(serial: Input, account: Input) -> UiResult {
     let person = admin.account(&account.optional().ok_or(AdminRefusal::NobodyChosen)?).await?;
     let serial = serial.optional().ok_or_else(|| AdminRefusal::invalid("serial"))?;
     admin.assign_free_token(serial, &person.id).await?;
-    let name = person.display_name.unwrap_or(person.user_name);
+    let name = person.name();
     Ok(done(Page::AdminHardwareTokens, t!("console-assign-token", "done", serial = serial, name = name)))
 }
 
 async fn summarize(form: Assign) -> UiResult<ActionSummary> {
     let account = authorize().await?.account(&form.account.text()).await?;
-    Ok(action_summary(t!("console-assign-token", "submit"))
+    Ok(action_summary(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())
-        .detail(t!("console-token-person"), describe_account(&account)))
+        .detail(t!("console-person"), describe_account(&account)))
 }
 
 pub fn view(frame: Frame, choices: Choices) -> AnyView {
@@ -70,20 +70,20 @@ fn no_tokens(frame: &Frame) -> AnyView {
         view! { <div class="actions"><ButtonLink label=t!("console-import-tokens") href icon=IconName::Upload /></div> }
     });
     view! {
-        <Empty icon=IconName::Token title=t!("console-no-free-tokens") text=t!("console-no-free-tokens", "text")>
+        <EmptyState icon=IconName::Token title=t!("console-no-free-tokens") text=t!("console-no-free-tokens", "text")>
             {import}
-        </Empty>
+        </EmptyState>
     }
     .into_any()
 }
 
 fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> AnyView {
-    let out_of_reach = people.items.iter().filter(|person| person.role.is_some() && !frame.has(ManageRoles));
-    let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-picker-has-role"))).collect();
+    let out_of_reach = people.items.iter().filter(|person| !frame.may_change(person.role.is_some(), SupportAccounts));
+    let unavailable = out_of_reach.map(|person| (person.id.clone(), t!("console-people-status", "has-role"))).collect();
     let chosen = if let [only] = people.items.as_slice() { vec![only.id.clone()] } else { Vec::new() };
     let hidden = vec![("id", serial.clone())];
     let fields = view! {
-        <PersonPicker name=field!(Assign.account) legend=t!("console-token-person") people chosen unavailable />
+        <PersonPicker name=field!(Assign.account) legend=t!("console-person") people chosen unavailable />
         {token_field(tokens, serial)}
         <p class="quiet">{t!("console-assign-token", "text")}</p>
     }
@@ -91,8 +91,8 @@ fn form(frame: &Frame, Choices { tokens, serial, search, people }: Choices) -> A
     let cancel = Page::AdminHardwareTokens.path();
     view! {
         <Panel is_narrow=true is_padded=true>
-            <Filters><Search page=PAGE label=t!("console-picker-search") value=search hidden /></Filters>
-            <Form action=Assign::PATH label=t!("console-assign-token", "submit") cancel>{fields}</Form>
+            <Filters><Search page=PAGE label=t!("console-search-people") value=search hidden /></Filters>
+            <Form action=Assign::PATH label=t!("console-assign-token") cancel>{fields}</Form>
         </Panel>
     }
     .into_any()

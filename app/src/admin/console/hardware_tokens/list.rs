@@ -1,10 +1,11 @@
 //! The inventory.
 
 use postern_core::engine::Paged;
-use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
 use crate::admin::console::components::{
-    Chips, Choice, Column, ConsolePage, Empty, Filters, Pager, PersonLink, Place, SCRIPTS, Search, Status, Table, url,
+    Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Pager, PersonLink, Place, SCRIPTS, Search, Status, Table,
+    url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminService, InventoryToken, Result, TokenFilter};
@@ -30,7 +31,7 @@ pub fn view(frame: Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
         tokens.items.is_empty() && tokens.next.is_none() && is_first_page && *filter == TokenFilter::default();
     let actions = actions(&frame, is_empty);
     let content = if is_empty {
-        view! { <Empty icon=IconName::Token title=t!("console-no-tokens") text=t!("console-no-tokens", "text") /> }
+        view! { <EmptyState icon=IconName::Token title=t!("console-no-tokens") text=t!("console-no-tokens", "text") /> }
             .into_any()
     } else {
         (filters(filter), results(&frame, filter, tokens, is_first_page)).into_any()
@@ -63,10 +64,10 @@ const fn parameter(is_assigned: Option<bool>) -> &'static str {
 fn filters(filter: &TokenFilter) -> AnyView {
     let choice = |label: String, is_assigned| {
         let href = url(PAGE, &[("search", &filter.search), ("assigned", parameter(is_assigned))]);
-        Choice::new(label, href).current(is_assigned == filter.is_assigned)
+        NavLink::new(label, href).current(is_assigned == filter.is_assigned)
     };
     let choices = vec![
-        choice(t!("console-tokens-all"), None),
+        choice(t!("console-all"), None),
         choice(t!("console-token-assigned"), Some(true)),
         choice(t!("console-token-unassigned"), Some(false)),
     ];
@@ -81,17 +82,17 @@ fn results(frame: &Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
         url(PAGE, &[("search", &filter.search), ("assigned", parameter(filter.is_assigned)), ("cursor", cursor)])
     };
     let first = (!is_first_page).then(|| href(""));
-    let next = tokens.next.map(|cursor| Choice::new(t!("console-next"), href(&cursor)));
+    let next = tokens.next.map(|cursor| NavLink::new(t!("console-next"), href(&cursor)));
     let count = tokens.items.len();
     let is_complete = first.is_none() && next.is_none();
     if count == 0 && is_complete {
-        return view! { <Empty icon=IconName::Search title=t!("console-no-matching-tokens") /> }.into_any();
+        return view! { <EmptyState icon=IconName::Search title=t!("console-no-matching-tokens") /> }.into_any();
     }
     let mut columns = vec![
         Column::new(t!("console-token-serial"), Place::FirstLine),
-        Column::new(t!("console-token-type"), Place::WideOnly),
+        Column::new(t!("console-type"), Place::WideOnly),
         Column::new(t!("console-token-assignee"), Place::SecondLine),
-        Column::new(t!("console-token-status"), Place::SecondLine),
+        Column::new(t!("console-status"), Place::SecondLine),
     ];
     columns.extend(frame.has(SupportAccounts).then(|| Column::new(t!("console-actions"), Place::Actions)));
     let rows = tokens.items.into_iter().map(|token| row(frame, token)).collect();
@@ -104,7 +105,7 @@ fn results(frame: &Frame, filter: &TokenFilter, tokens: Paged<InventoryToken>, i
 }
 
 fn row(frame: &Frame, token: InventoryToken) -> Vec<AnyView> {
-    let actions = row_actions(frame, &token);
+    let actions = frame.has(SupportAccounts).then(|| row_actions(frame, &token));
     let status = match &token.assignee {
         None => view! { <Status text=t!("console-token-unassigned") /> }.into_any(),
         Some(assignee) if assignee.has_confirmed => {
@@ -113,30 +114,29 @@ fn row(frame: &Frame, token: InventoryToken) -> Vec<AnyView> {
         Some(_) => view! { <Badge text=t!("console-token-unconfirmed") tone=Tone::Warning /> }.into_any(),
     };
     let assignee = token.assignee.map(|it| view! { <PersonLink id=it.id name=it.name is_invited=it.is_invited /> });
-    vec![
+    let mut cells = vec![
         view! { <code>{token.serial}</code> }.into_any(),
         token.kind.to_uppercase().into_any(),
         assignee.into_any(),
         status,
-        actions,
-    ]
+    ];
+    cells.extend(actions);
+    cells
 }
 
 fn row_actions(frame: &Frame, token: &InventoryToken) -> AnyView {
     let link = |page: Page, label: String| {
         let href = url(page, &[("id", &token.serial)]);
-        let described = format!("{label}: {}", token.serial);
+        let described = t!("console-action-on", action = label.as_str(), name = token.serial.as_str());
         view! { <ButtonLink label href described kind=Kind::Quiet /> }
     };
     let mut links = Vec::new();
     match &token.assignee {
-        Some(assignee) if assignee.has_role && !frame.has(ManageRoles) => {}
+        Some(assignee) if !frame.may_change(assignee.has_role, SupportAccounts) => {}
         Some(_) => links.push(link(Page::AdminTakeBackToken, t!("console-take-back-token"))),
         None => {
             links.push(link(Page::AdminAssignToken, t!("console-assign-token", "short")));
-            links.extend(
-                frame.has(ManageAccounts).then(|| link(Page::AdminDeleteToken, t!("console-delete-token", "short"))),
-            );
+            links.extend(frame.has(ManageAccounts).then(|| link(Page::AdminDeleteToken, t!("console-delete"))));
         }
     }
     view! { <div class="row-links">{links}</div> }.into_any()

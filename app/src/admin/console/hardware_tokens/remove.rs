@@ -1,9 +1,11 @@
 //! Taking a token back from its assignee, and deleting one from the inventory.
 
-use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccounts};
+use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
 use crate::admin::console::components::{Banner, Confirmation, ConsolePage, PersonLink, SCRIPTS, url};
-use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, load};
+use crate::admin::console::{
+    Frame, action_summary, authorize, describe_account, done, load, requested_id, require_to_change,
+};
 use crate::admin::{AdminService, Result, TokenAssignee};
 use crate::ui::prelude::*;
 
@@ -23,17 +25,15 @@ pub fn routes() -> Routes {
 
 async fn load_take_back(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(SupportAccounts)?;
-    let token = admin.hardware_token(&query("id").unwrap_or_default()).await?;
+    let token = admin.hardware_token(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
-    if assignee.has_role {
-        admin.require(ManageRoles)?;
-    }
+    require_to_change(&admin, assignee.has_role, SupportAccounts)?;
     Ok(Reply::page(t!("console-take-back-token", "submit"), SCRIPTS, take_back_view(frame, token.serial, assignee)))
 }
 
 async fn load_delete(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    let token = admin.hardware_token(&query("id").unwrap_or_default()).await?;
+    let token = admin.hardware_token(&requested_id()).await?;
     if token.assignee.is_some() {
         return Ok(show_in_list(&token.serial));
     }
@@ -52,7 +52,7 @@ async fn take_back(serial: Input, account: Input) -> UiResult {
     admin.require(SupportAccounts)?;
     let person = admin.account(&account.text()).await?;
     admin.take_back_token(serial.text(), &person.id).await?;
-    let name = person.display_name.unwrap_or(person.user_name);
+    let name = person.name();
     Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
 }
 
@@ -60,7 +60,7 @@ async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
     let account = authorize().await?.account(&form.account.text()).await?;
     Ok(action_summary(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
-        .detail(t!("console-token-person"), describe_account(&account))
+        .detail(t!("console-person"), describe_account(&account))
         .destructive())
 }
 

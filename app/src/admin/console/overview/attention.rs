@@ -2,10 +2,10 @@
 
 use postern_core::model::Permission;
 
-use super::super::Frame;
-use super::super::components::{Choice, Empty, Item, Items, Panel, person_url, url};
 use super::Report;
-use super::figures::people_url;
+use super::figures::{add_administrator_url, people_url};
+use crate::admin::console::Frame;
+use crate::admin::console::components::{EmptyState, Item, Items, NavLink, Panel, names_in_sentence, person_url, url};
 use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
 use crate::admin::status_api::BackupStatus;
@@ -17,7 +17,7 @@ struct Problem {
     icon: IconName,
     tone: Tone,
     message: Message,
-    action: Option<Choice>,
+    action: Option<NavLink>,
 }
 
 pub fn panel(frame: &Frame, report: &Report) -> AnyView {
@@ -33,7 +33,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
     let items: Vec<_> = problems.into_iter().flatten().map(item).collect();
     let title = t!("console-attention");
     if items.is_empty() {
-        return view! { <Panel title><Empty icon=IconName::Check title=t!("console-attention", "none") /></Panel> }
+        return view! { <Panel title><EmptyState icon=IconName::Check title=t!("console-attention", "none") /></Panel> }
             .into_any();
     }
     let note = view! { <Badge text=items.len().to_string() tone=Tone::Warning /> }.into_any();
@@ -42,13 +42,13 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
 
 fn item(Problem { icon, tone, message: Message { title, text }, action }: Problem) -> AnyView {
     let title = title.into_any();
-    let action = action.map(|Choice { label, href, .. }| view! { <a href=href>{label}</a> });
+    let action = action.map(|NavLink { label, href, .. }| view! { <a href=href>{label}</a> });
     let facts = view! { <p>{text}</p>{action} }.into_any();
     view! { <Item icon tone title facts /> }.into_any()
 }
 
 fn store(report: &Report) -> Option<Problem> {
-    (!report.is_store_up).then(|| Problem {
+    (!report.health.store.is_up).then(|| Problem {
         icon: IconName::Database,
         tone: Tone::Negative,
         message: message!("console-problem-store"),
@@ -57,11 +57,11 @@ fn store(report: &Report) -> Option<Problem> {
 }
 
 fn mail_server(report: &Report) -> Option<Problem> {
-    (!report.is_mail_up).then(|| Problem {
+    report.health.mail_failure.is_some().then(|| Problem {
         icon: IconName::Mail,
         tone: Tone::Negative,
         message: message!("console-problem-mail"),
-        action: Some(Choice::new(t!("console-problem-mail", "action"), Page::AdminSettings.path())),
+        action: Some(NavLink::new(t!("console-check-mail-server"), Page::AdminSettings.path())),
     })
 }
 
@@ -69,10 +69,10 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
     let first = rejected.first.first()?;
     let action = match rejected.count {
         1 if frame.has(Permission::ManageAccounts) => {
-            Choice::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
+            NavLink::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
         }
-        1 => Choice::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
-        _ => Choice::new(t!("console-overview-show-people"), people_url(AccountStatus::Rejected)),
+        1 => NavLink::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
+        _ => NavLink::new(t!("console-overview-show-people"), people_url(AccountStatus::Rejected)),
     };
     let count = rejected.count;
     let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
@@ -81,7 +81,7 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
         tone: Tone::Negative,
         message: Message::new(
             t!("console-problem-rejected", count = count, number = i18n::number(count)),
-            some_of(&addresses, count),
+            names_in_sentence(&addresses, count),
         ),
         action: Some(action),
     })
@@ -92,16 +92,16 @@ fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
     let status = AccountStatus::NotEnrolled;
     let action = if frame.has(Permission::SupportAccounts) {
         let href = url(Page::AdminBulkAction, &[("action", "remind"), ("status", status.name()), ("all", "yes")]);
-        Choice::new(t!("console-problem-not-enrolled", "action"), href)
+        NavLink::new(t!("console-problem-not-enrolled", "action"), href)
     } else {
-        Choice::new(t!("console-overview-show-people"), people_url(status))
+        NavLink::new(t!("console-overview-show-people"), people_url(status))
     };
     (count > 0).then(|| Problem {
         icon: IconName::User,
         tone: Tone::Warning,
         message: Message::new(
             t!("console-problem-not-enrolled", count = count, number = i18n::number(count)),
-            some_of(&overview.not_enrolled, count),
+            names_in_sentence(&overview.not_enrolled, count),
         ),
         action: Some(action),
     })
@@ -111,11 +111,11 @@ fn single_administrator(frame: &Frame, administrators: &Administrators) -> Optio
     let (text, action) = match &administrators.without_key {
         Some((id, name)) => (
             t!("console-problem-administrator", "unconfirmed", name = name.as_str()),
-            Choice::new(t!("console-problem-administrator", "confirm"), person_url(&id.to_string())),
+            NavLink::new(t!("console-problem-administrator", "confirm"), person_url(&id.to_string())),
         ),
         None => (
             t!("console-problem-administrator", "text"),
-            Choice::new(t!("console-problem-administrator", "choose"), people_url(AccountStatus::Active)),
+            NavLink::new(t!("console-problem-administrator", "choose"), add_administrator_url()),
         ),
     };
     (administrators.with_key == 1).then(|| Problem {
@@ -145,17 +145,11 @@ fn full_audit_log(frame: &Frame, report: &Report) -> Option<Problem> {
     } else {
         t!("console-problem-audit-log", "text")
     };
-    let action = Choice::new(t!("console-problem-audit-log", "action"), Page::AdminAudit.path());
+    let action = NavLink::new(t!("console-problem-audit-log", "action"), Page::AdminAudit.path());
     Some(Problem {
         icon: IconName::FileText,
         tone: Tone::Warning,
         message: Message::new(t!("console-problem-audit-log"), text),
         action: frame.has(Permission::ReadAuditLog).then_some(action),
     })
-}
-
-/// Lists the first `names` of `total` people, and counts the others.
-fn some_of(names: &[String], total: usize) -> String {
-    let others = total.saturating_sub(names.len());
-    t!("console-some-people", names = names.join(", "), count = others, number = i18n::number(others))
 }

@@ -2,7 +2,7 @@
 
 use postern_core::model::Timestamp;
 
-use super::super::components::{Column, Empty, Panel, Place, Table, url};
+use crate::admin::console::components::{Column, EmptyState, Panel, Place, Table, url};
 use crate::audit::DailyCounts;
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;
@@ -32,21 +32,17 @@ pub fn total(days: Days<'_>) -> DailyCounts {
     }
 }
 
-pub fn number(value: u64) -> String {
-    i18n::number(usize::try_from(value).unwrap_or(usize::MAX))
-}
-
 pub fn failures_text(count: u64) -> String {
-    t!("console-failed-attempts", count = count, number = number(count))
+    t_count!("console-failed-attempts", count = count)
 }
 
 fn sign_ins_text(count: u64) -> String {
-    t!("console-sign-in-count", count = count, number = number(count))
+    t_count!("console-sign-in-count", count = count)
 }
 
 pub fn panel(days: Days<'_>, as_table: bool) -> AnyView {
     let (actions, content) = if total(days) == DailyCounts::default() {
-        (().into_any(), view! { <Empty icon=IconName::Chart title=t!("console-no-sign-ins") /> }.into_any())
+        (().into_any(), view! { <EmptyState icon=IconName::Chart title=t!("console-no-sign-ins") /> }.into_any())
     } else if as_table {
         (view! { <a href=Page::Admin.path()>{t!("console-show-chart")}</a> }.into_any(), table(days))
     } else {
@@ -106,7 +102,7 @@ fn chart(days: Days<'_>) -> AnyView {
 fn grid_line(y: u64, value: u64) -> AnyView {
     view! {
         <line class:baseline={value == 0} x2="100%" y1=percent(y) y2=percent(y) />
-        <text class="value" dx="-8" y=percent(y)>{number(value)}</text>
+        <text class="value" dx="-8" y=percent(y)>{i18n::number(value)}</text>
     }
     .into_any()
 }

@@ -2,17 +2,16 @@
 
 use postern_core::model::Permission;
 
-use super::super::{Frame, action_summary, authorize, done};
 use super::Report;
-use super::figures::people_url;
+use super::figures::add_administrator_url;
+use crate::admin::console::{Frame, action_summary, authorize, done};
 use crate::ui::prelude::*;
-use crate::users::AccountStatus;
 
 struct Step {
     label: String,
     is_done: bool,
-    /// The page on which it is done. `None` if that takes a change to the configuration.
-    href: Option<String>,
+    /// The page on which it is done, or which says how.
+    href: String,
 }
 
 pub fn routes() -> Routes {
@@ -28,20 +27,21 @@ async fn hide_checklist() -> UiResult {
 }
 
 fn steps(frame: &Frame, report: &Report) -> Vec<Step> {
-    let step = |label, is_done, page: Page| Step { label, is_done, href: Some(page.path().to_owned()) };
+    let step = |label, is_done, page: Page| Step { label, is_done, href: page.path().to_owned() };
     let mut steps = vec![
-        step(t!("console-step-test-email"), report.mail.tested_at.is_some(), Page::AdminSettings),
+        step(t!("console-step-test-email"), report.health.mail.tested_at.is_some(), Page::AdminSettings),
         step(t!("console-step-application"), frame.totals.applications > 0, Page::AdminNewApplication),
-        step(t!("console-step-invite"), frame.totals.people > 1, Page::AdminInvite),
+        step(t!("console-invite"), frame.totals.people > 1, Page::AdminInvite),
     ];
     if frame.has(Permission::ManageRoles) {
         steps.push(Step {
             label: t!("console-step-administrator"),
             is_done: report.overview.administrators.with_key > 1,
-            href: Some(people_url(AccountStatus::Active)),
+            href: add_administrator_url(),
         });
     }
-    steps.push(Step { label: t!("console-step-backups"), is_done: report.backups.is_some(), href: None });
+    let href = format!("{}#backups", Page::AdminSettings.path());
+    steps.push(Step { label: t!("console-step-backups"), is_done: report.backups.is_some(), href });
     steps
 }
 
@@ -54,8 +54,6 @@ pub fn view(frame: &Frame, report: &Report) -> Option<AnyView> {
     let current = steps.iter().position(|step| !step.is_done)?;
     let done = steps.iter().filter(|step| step.is_done).count();
     let progress = t!("console-steps-done", done = done, total = steps.len());
-    let hint =
-        steps[current].href.is_none().then(|| view! { <p class="hint">{t!("console-step-backups", "hint")}</p> });
     let items = steps.into_iter().enumerate().map(|(index, step)| item(step, index + 1, index == current));
     let checklist = view! {
         <section class="checklist">
@@ -69,7 +67,6 @@ pub fn view(frame: &Frame, report: &Report) -> Option<AnyView> {
                 </PostForm>
             </div>
             <ol>{items.collect_view()}</ol>
-            {hint}
         </section>
     };
     Some(checklist.into_any())
@@ -82,9 +79,6 @@ fn item(Step { label, is_done, href }: Step, number: usize, is_current: bool) ->
     } else {
         view! { <span class="step-mark" aria-hidden="true">{number}</span> }.into_any()
     };
-    let label = match href.filter(|_| !is_done) {
-        Some(href) => view! { <a href=href>{label}</a> }.into_any(),
-        None => label.into_any(),
-    };
+    let label = if is_done { label.into_any() } else { view! { <a href=href>{label}</a> }.into_any() };
     view! { <li class:complete=is_done aria-current=is_current.then_some("step")>{mark}{label}</li> }.into_any()
 }

@@ -1,11 +1,12 @@
 //! Numbers, each with a link to the list of what it counts.
 
 use postern_core::model::Permission;
+use postern_core::rules::level;
 
-use super::super::Frame;
-use super::super::components::{Empty, Panel, Share, ShareBar, level_name, url};
 use super::chart;
+use crate::admin::console::Frame;
 use crate::admin::console::audit::Category;
+use crate::admin::console::components::{EmptyState, Panel, Share, ShareBar, level_name, url};
 use crate::admin::overview::Overview;
 use crate::audit::DailyCounts;
 use crate::i18n;
@@ -25,6 +26,11 @@ pub fn people_url(status: AccountStatus) -> String {
     url(Page::AdminPeople, &[("status", status.name())])
 }
 
+/// Returns the URL of the list of active people, with a line on how to grant a role.
+pub fn add_administrator_url() -> String {
+    format!("{}&help=role", people_url(AccountStatus::Active))
+}
+
 fn level_url(level: u8) -> String {
     url(Page::AdminPeople, &[("status", AccountStatus::Active.name()), ("level", &level.to_string())])
 }
@@ -37,14 +43,14 @@ pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
             label: t!("console-figure-active"),
             value: i18n::number(active),
             href: Some(people_url(AccountStatus::Active)),
-            detail: t!("console-figure-active", "invited", count = invited, number = i18n::number(invited)),
+            detail: t_count!("console-figure-active", "invited", count = invited),
             detail_href: (invited > 0).then(|| people_url(AccountStatus::Invited)),
         },
         Figure {
             label: t!("console-figure-passkey"),
             // Rounded down, so that 100% means everybody.
             value: t!("console-percent", percent = with_key * 100 / active.max(1)),
-            href: Some(level_url(3)),
+            href: Some(level_url(level::PASSKEY)),
             detail: t!(
                 "console-figure-passkey",
                 "share",
@@ -68,15 +74,14 @@ pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
 
 fn sign_ins(frame: &Frame, overview: &Overview) -> Figure {
     let DailyCounts { sign_ins, failures } = chart::total(&overview.days);
-    let first_day = overview.days.first().map(|(at, _)| at.rfc3339()).unwrap_or_default();
-    let since = first_day.split('T').next().unwrap_or_default();
+    let since = overview.days.first().map(|(at, _)| at.iso_day()).unwrap_or_default();
     let events_url = |category: Category| {
-        let parameters = [("action", category.name()), ("since", since)];
+        let parameters = [("action", category.name()), ("since", since.as_str())];
         frame.has(Permission::ReadAuditLog).then(|| url(Page::AdminAudit, &parameters))
     };
     Figure {
         label: t!("console-figure-sign-ins", count = overview.days.len()),
-        value: chart::number(sign_ins),
+        value: i18n::number(sign_ins),
         href: events_url(Category::SignIns),
         detail: chart::failures_text(failures),
         detail_href: events_url(Category::Failures).filter(|_| failures > 0),
@@ -100,7 +105,7 @@ pub fn enrolment_panel(coverage: Coverage) -> AnyView {
     let title = t!("console-enrolment");
     let active = coverage.active();
     if active == 0 {
-        return view! { <Panel title><Empty icon=IconName::Users title=t!("console-enrolment", "nobody") /></Panel> }
+        return view! { <Panel title><EmptyState icon=IconName::Users title=t!("console-enrolment", "nobody") /></Panel> }
             .into_any();
     }
     let share = |series, level, count, hint| Share {
@@ -111,11 +116,11 @@ pub fn enrolment_panel(coverage: Coverage) -> AnyView {
         href: Some(level_url(level)),
     };
     let shares = vec![
-        share("strong", 3, coverage.with_key, t!("console-enrolment", "passkey")),
-        share("fair", 2, coverage.with_code, t!("console-enrolment", "second-factor")),
-        share("weak", 1, coverage.not_enrolled, t!("console-enrolment", "email")),
+        share("strong", level::PASSKEY, coverage.with_key, t!("console-enrolment", "passkey")),
+        share("fair", level::SECOND_FACTOR, coverage.with_code, t!("console-enrolment", "second-factor")),
+        share("weak", level::EMAIL_CODE, coverage.not_enrolled, t!("console-enrolment", "email")),
     ];
-    let note = t!("console-enrolment", "note", count = active, number = i18n::number(active)).into_any();
+    let note = t_count!("console-enrolment", "note", count = active).into_any();
     let actions =
         view! { <a href=people_url(AccountStatus::Active)>{t!("console-overview-show-people")}</a> }.into_any();
     view! { <Panel title note actions is_padded=true><ShareBar shares /></Panel> }.into_any()

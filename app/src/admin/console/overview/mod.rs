@@ -13,8 +13,9 @@ use std::sync::Arc;
 use postern_core::model::Permission;
 
 use super::components::{ConsolePage, SCRIPTS};
+use super::health::Health;
 use super::{Frame, load};
-use crate::admin::email::{MailStatus, RejectedInvitations};
+use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::Overview;
 use crate::admin::status_api::{BackupStatus, Process};
 use crate::admin::{AdminService, Result};
@@ -27,9 +28,7 @@ const PAGE: Page = Page::Admin;
 struct Report {
     overview: Overview,
     rejected: RejectedInvitations,
-    mail: MailStatus,
-    is_mail_up: bool,
-    is_store_up: bool,
+    health: Health,
     store_memory: Option<StoreMemory>,
     /// `None` if no backups are scheduled.
     backups: Option<BackupStatus>,
@@ -44,9 +43,7 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let report = Report {
         overview: admin.overview().await?,
         rejected: admin.rejected_invitations().await?,
-        mail: admin.mail_status().await?,
-        is_mail_up: process.is_mail_up(),
-        is_store_up: process.store_status().await.is_up,
+        health: Health::load(&admin, process.as_ref()).await?,
         store_memory: process.store_memory().await,
         backups: process.backup_status().await,
     };
@@ -78,10 +75,10 @@ fn view(frame: Frame, report: &Report, as_table: bool) -> AnyView {
 fn actions(frame: &Frame) -> AnyView {
     let add = frame.has(Permission::ManageAccounts).then(|| {
         let href = Page::AdminNewApplication.path();
-        view! { <ButtonLink label=t!("console-overview-add-application") href kind=Kind::Outlined /> }
+        view! { <ButtonLink label=t!("console-app-add") href kind=Kind::Outlined /> }
     });
     let invite = frame.has(Permission::SupportAccounts).then(|| {
-        view! { <ButtonLink label=t!("console-step-invite") href=Page::AdminInvite.path() icon=IconName::Plus /> }
+        view! { <ButtonLink label=t!("console-invite") href=Page::AdminInvite.path() icon=IconName::Plus /> }
     });
     (add, invite).into_any()
 }

@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use postern_core::model::Role;
 
-use super::super::{Frame, Totals};
 use super::{PAGE, Report, view};
-use crate::admin::email::{MailStatus, RejectedInvitations};
+use crate::admin::console::health::Health;
+use crate::admin::console::samples::healthy;
+use crate::admin::console::{Frame, Totals};
+use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
-use crate::admin::status_api::BackupStatus;
+use crate::admin::status_api::{BackupStatus, StoreStatus};
 use crate::audit::{DailyCounts, Usage};
 use crate::ui::path::Page;
 use crate::ui::samples::{Samples, at};
@@ -35,15 +37,7 @@ fn empty() -> Report {
         audit_usage: Usage { bytes: 0, change_bytes: 0, max_bytes: 1_000 },
         is_checklist_hidden: false,
     };
-    Report {
-        overview,
-        rejected: RejectedInvitations::default(),
-        mail: MailStatus::default(),
-        is_mail_up: true,
-        is_store_up: true,
-        store_memory: None,
-        backups: None,
-    }
+    Report { overview, rejected: RejectedInvitations::default(), health: healthy(), store_memory: None, backups: None }
 }
 
 fn troubled() -> Report {
@@ -58,5 +52,7 @@ fn troubled() -> Report {
         is_checklist_hidden: false,
     };
     let backups = Some(BackupStatus { interval: DAY, age: Some(DAY * 9) });
-    Report { overview, is_mail_up: false, is_store_up: false, backups, ..empty() }
+    let store = StoreStatus { is_up: false, ..healthy().store };
+    let health = Health { store, mail_failure: Some("timed out".to_owned()), ..healthy() };
+    Report { overview, health, backups, ..empty() }
 }

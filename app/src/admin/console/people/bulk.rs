@@ -7,12 +7,13 @@ use url::form_urlencoded;
 use super::bulk_result::{self, BulkReport};
 use super::bulk_texts;
 use super::list_query::ListQuery;
-use crate::admin::console::components::{Confirmation, ConsolePage, Empty, Panel, SCRIPTS, Section, Select};
+use crate::admin::console::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select};
 use crate::admin::console::{Frame, authorize, load, query_string};
 use crate::admin::operation::parse;
 use crate::admin::{
     AdminRefusal, AdminService, BulkAction, BulkEntry, BulkPreview, GroupView, Result, Selection, UseCaseError,
 };
+use crate::i18n;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminBulkAction;
@@ -121,7 +122,7 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
     let skipped = (!skipped.is_empty()).then(|| skipped_people(skipped));
     if affected.is_empty() {
         let next = next.map(|next| bulk_result::next_url(&list_query, action, &group.unwrap_or_default(), &next));
-        return nothing_to_do(skipped, cancel, next);
+        return nothing_to_do(skipped, &list_query, next);
     }
     let mut hidden = vec![(field!(ChangePeople.action), action.name().to_owned()), (field!(ChangePeople.page), query)];
     hidden.extend(group.map(|group| (field!(ChangePeople.to), group)));
@@ -132,8 +133,8 @@ pub fn content(Proposal { action, group, groups, preview, query }: Proposal) -> 
         BulkAction::RemoveFromGroup | BulkAction::RevokeInvitation | BulkAction::Disable => Kind::Danger,
     };
     let choice = needs_choice.then(|| group_field(action, groups, &list_query));
-    let remaining =
-        (remaining > 0).then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = remaining)}</p> });
+    let remaining = (remaining > 0)
+        .then(|| view! { <p class="hint">{t!("console-bulk-remaining", count = i18n::number(remaining))}</p> });
     view! {
         <Confirmation action=ChangePeople::PATH hidden label=bulk_texts::label(action) kind cancel>
             <p>{bulk_texts::consequence(action)}</p>
@@ -150,7 +151,7 @@ fn group_field(action: BulkAction, groups: Vec<GroupView>, list_query: &ListQuer
     let mut options = vec![(String::new(), t!("console-bulk-choose-group"))];
     options.extend(groups.into_iter().map(|group| (group.name.clone(), group.name)));
     let chosen = if action == BulkAction::RemoveFromGroup { list_query.group.clone() } else { String::new() };
-    view! { <Select name=field!(ChangePeople.to) label=t!("console-people-group") options chosen /> }.into_any()
+    view! { <Select name=field!(ChangePeople.to) label=t!("console-group") options chosen /> }.into_any()
 }
 
 /// A long list scrolls, so that the buttons below it stay in sight.
@@ -165,37 +166,38 @@ fn names(label: String, entries: Vec<BulkEntry>) -> AnyView {
             </li>
         }
     };
-    view! { <ul class="chosen-people" tabindex="0" aria-label=label>{entries.into_iter().map(item).collect_view()}</ul> }
-        .into_any()
+    let items = entries.into_iter().map(item).collect_view();
+    view! { <ul class="chosen-people" tabindex="0" aria-label=label>{items}</ul> }.into_any()
 }
 
 fn skipped_people(entries: Vec<BulkEntry>) -> AnyView {
-    let title = t!("console-bulk-skipped", count = entries.len());
+    let title = t_count!("console-bulk-skipped", count = entries.len());
     let names = names(title.clone(), entries);
     view! { <Section title>{names}</Section> }.into_any()
 }
 
-fn nothing_to_do(skipped: Option<AnyView>, back: String, next: Option<String>) -> AnyView {
+fn nothing_to_do(skipped: Option<AnyView>, list_query: &ListQuery, next: Option<String>) -> AnyView {
+    let links = bulk_result::onward_links(list_query, next);
     view! {
         <Panel is_narrow=true is_padded=true>
             <p>{t!("console-bulk-nothing-to-do")}</p>
             {skipped}
-            <div class="actions">{bulk_result::onward_links(back, next)}</div>
+            <div class="actions">{links}</div>
         </Panel>
     }
     .into_any()
 }
 
 fn nobody_selected(list_query: &ListQuery) -> AnyView {
-    let links = bulk_result::onward_links(list_query.back_url(), None);
-    view! { <Empty icon=IconName::User title=t!("console-bulk-nobody", "text")>{links}</Empty> }.into_any()
+    let links = bulk_result::onward_links(list_query, None);
+    view! { <EmptyState icon=IconName::User title=t!("console-bulk-nobody", "text")>{links}</EmptyState> }.into_any()
 }
 
 fn no_groups() -> AnyView {
     view! {
-        <Empty icon=IconName::Users title=t!("console-bulk-no-groups")>
+        <EmptyState icon=IconName::Users title=t!("console-bulk-no-groups")>
             <ButtonLink label=t!("console-groups") href=Page::AdminGroups.path() kind=Kind::Quiet />
-        </Empty>
+        </EmptyState>
     }
     .into_any()
 }

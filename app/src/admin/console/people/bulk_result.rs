@@ -33,11 +33,12 @@ pub fn show(report: &BulkReport, list_query: &ListQuery, next: &str) -> Reply {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let list_query = ListQuery::parse(&query_string());
-    let back = list_query.back_url();
-    let Some(BulkReport { action, group, results }) = frame.flash.get() else { return Ok(Reply::redirect_to(&back)) };
+    let Some(BulkReport { action, group, results }) = frame.flash.get() else {
+        return Ok(Reply::redirect_to(&list_query.back_url()));
+    };
     let entries = admin.name_bulk_results(results).await?;
     let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
-    let view = view(frame, action, &group, entries, onward_links(back, next));
+    let view = view(frame, action, &group, entries, onward_links(&list_query, next));
     Ok(Reply::page(bulk_texts::label(action), SCRIPTS, view))
 }
 
@@ -47,11 +48,10 @@ pub fn next_url(list_query: &ListQuery, action: BulkAction, group: &str, cursor:
     list_query.url(Page::AdminBulkAction, &parameters)
 }
 
-pub fn onward_links(back: String, next: Option<String>) -> AnyView {
-    let label =
-        if back.starts_with(Page::AdminGroup.path()) { t!("console-group-back") } else { t!("console-bulk-back") };
+pub fn onward_links(list_query: &ListQuery, next: Option<String>) -> AnyView {
+    let label = if list_query.from.is_empty() { t!("console-bulk-back") } else { t!("console-group-back") };
     view! {
-        <ButtonLink label href=back kind=Kind::Outlined />
+        <ButtonLink label href=list_query.back_url() kind=Kind::Outlined />
         {next.map(|href| view! { <ButtonLink label=t!("console-bulk-continue") href /> })}
     }
     .into_any()
@@ -62,7 +62,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
     let summary = bulk_texts::summary(action, group, changed);
     let note = match entries.len() - changed {
         0 => NoteView::done(Message::new(t!("admin-done"), summary)),
-        count => NoteView::wait(Message::new(t!("console-bulk-skipped", count = count), summary)),
+        count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
     };
     entries.sort_by_key(|entry| entry.skip.is_none());
     let row = |BulkEntry { id, name, address, is_invited, skip }| {
@@ -79,7 +79,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
     let rows = entries.into_iter().map(row).collect();
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-people-email"), Place::SecondLine),
+        Column::new(t!("console-email"), Place::SecondLine),
         Column::new(t!("console-bulk-result"), Place::End),
     ];
     view! {

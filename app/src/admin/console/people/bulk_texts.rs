@@ -1,5 +1,7 @@
 //! What the pages say about each action on several people.
 
+use postern_core::rules::limits::INVITATION_LIFETIME;
+
 use crate::admin::{BulkAction, Skip};
 
 /// Returns the label of the button.
@@ -7,10 +9,10 @@ pub fn label(action: BulkAction) -> String {
     match action {
         BulkAction::AddToGroup => t!("console-bulk-add-group"),
         BulkAction::RemoveFromGroup => t!("console-bulk-remove-group"),
-        BulkAction::ResendInvitation => t!("console-bulk-resend"),
-        BulkAction::RevokeInvitation => t!("console-bulk-revoke"),
-        BulkAction::Remind => t!("console-bulk-remind"),
-        BulkAction::Disable => t!("console-bulk-disable"),
+        BulkAction::ResendInvitation => t!("console-person-resend"),
+        BulkAction::RevokeInvitation => t!("console-person-revoke-invitation"),
+        BulkAction::Remind => t!("console-person-remind"),
+        BulkAction::Disable => t!("console-person-disable"),
     }
 }
 
@@ -34,7 +36,9 @@ pub fn consequence(action: BulkAction) -> String {
     match action {
         BulkAction::AddToGroup => t!("console-bulk-add-group", "text"),
         BulkAction::RemoveFromGroup => t!("console-bulk-remove-group", "text"),
-        BulkAction::ResendInvitation => t!("console-bulk-resend", "text"),
+        BulkAction::ResendInvitation => {
+            t!("console-bulk-resend", "text", days = INVITATION_LIFETIME.as_secs() / 86_400)
+        }
         BulkAction::RevokeInvitation => t!("console-bulk-revoke", "text"),
         BulkAction::Remind => t!("console-bulk-remind", "text"),
         BulkAction::Disable => t!("console-bulk-disable", "text"),

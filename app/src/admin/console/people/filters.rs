@@ -1,9 +1,11 @@
 //! The search, the filters and the orders of the list. A phone has room for fewer chips, and gets the others in a menu.
 
+use postern_core::rules::level;
+
 use super::export;
 use super::list_query::ListQuery;
 use crate::admin::GroupView;
-use crate::admin::console::components::{AppliedFilter, Chips, Choice, Filters, Menu, Search, Trigger, level_name};
+use crate::admin::console::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger, level_name};
 use crate::ui::prelude::*;
 use crate::users::{AccountOrder, AccountSort, AccountStatus, StatusCounts};
 
@@ -11,10 +13,10 @@ use crate::users::{AccountOrder, AccountSort, AccountStatus, StatusCounts};
 const MAX_GROUPS: usize = 50;
 
 pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -> AnyView {
-    let statuses = |statuses: &[AccountStatus]| -> Vec<Choice> {
+    let statuses = |statuses: &[AccountStatus]| -> Vec<NavLink> {
         statuses.iter().map(|status| status_choice(query, *status, counts)).collect()
     };
-    let all = Choice::new(t!("console-people-all"), query.with("status", "")).count(counts.all);
+    let all = NavLink::new(t!("console-all"), query.with("status", "")).count(counts.all);
     let mut first = vec![all.current(query.status.is_empty())];
     first.extend(statuses(&[AccountStatus::Active, AccountStatus::Invited]));
     let second = statuses(&[AccountStatus::Disabled, AccountStatus::NotEnrolled]);
@@ -28,7 +30,7 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     hidden.retain(|(name, _)| *name != "search");
     view! {
         <Filters>
-            <Search page=Page::AdminPeople label=t!("console-people-search") value hidden />
+            <Search page=Page::AdminPeople label=t!("console-search-people") value hidden />
             <Chips choices=first />
             <div class="when-wide"><Chips choices=second /></div>
             {applied}
@@ -39,7 +41,7 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     .into_any()
 }
 
-pub fn status_label(status: AccountStatus) -> String {
+fn status_label(status: AccountStatus) -> String {
     match status {
         AccountStatus::Invited => t!("console-people-status", "invited"),
         AccountStatus::Active => t!("console-people-status", "active"),
@@ -50,30 +52,30 @@ pub fn status_label(status: AccountStatus) -> String {
     }
 }
 
-fn status_choice(query: &ListQuery, status: AccountStatus, counts: &StatusCounts) -> Choice {
-    let choice = Choice::new(status_label(status), query.with("status", status.name()));
+fn status_choice(query: &ListQuery, status: AccountStatus, counts: &StatusCounts) -> NavLink {
+    let choice = NavLink::new(status_label(status), query.with("status", status.name()));
     choice.count(counts.of(status)).current(query.status == status.name())
 }
 
-fn level_choices(query: &ListQuery) -> Vec<Choice> {
+fn level_choices(query: &ListQuery) -> Vec<NavLink> {
     let choice = |level: u8| {
         let value = level.to_string();
-        Choice::new(level_name(level), query.with("level", &value)).current(query.level == value)
+        NavLink::new(level_name(level), query.with("level", &value)).current(query.level == value)
     };
-    (1..=3).map(choice).collect()
+    (level::EMAIL_CODE..=level::PASSKEY).map(choice).collect()
 }
 
-fn group_choices(query: &ListQuery, groups: &[GroupView]) -> Vec<Choice> {
+fn group_choices(query: &ListQuery, groups: &[GroupView]) -> Vec<NavLink> {
     let choice = |GroupView { name, .. }: &GroupView| {
-        Choice::new(name, query.with("group", name)).current(query.group.eq_ignore_ascii_case(name))
+        NavLink::new(name, query.with("group", name)).current(query.group.eq_ignore_ascii_case(name))
     };
-    let others = (groups.len() > MAX_GROUPS).then(|| Choice::new(t!("console-show-all"), Page::AdminGroups.path()));
+    let others = (groups.len() > MAX_GROUPS).then(|| NavLink::new(t!("console-show-all"), Page::AdminGroups.path()));
     groups.iter().take(MAX_GROUPS).map(choice).chain(others).collect()
 }
 
 /// Shows the filters that were chosen in a menu.
-fn applied_filters(query: &ListQuery, second: &[Choice], rare: &[Choice], levels: &[Choice]) -> AnyView {
-    let current = |choices: &[Choice]| choices.iter().find(|it| it.is_current).map(|it| it.label.clone());
+fn applied_filters(query: &ListQuery, second: &[NavLink], rare: &[NavLink], levels: &[NavLink]) -> AnyView {
+    let current = |choices: &[NavLink]| choices.iter().find(|it| it.is_current).map(|it| it.label.clone());
     let chip = |label: String, name| view! { <AppliedFilter label href=query.with(name, "") /> }.into_any();
     let group = (!query.group.is_empty()).then(|| t!("console-people-in-group", name = query.group.as_str()));
     let level = current(levels).map(|name| t!("console-people-at-level", name = name));
@@ -86,29 +88,28 @@ fn applied_filters(query: &ListQuery, second: &[Choice], rare: &[Choice], levels
     .into_any()
 }
 
-fn wide_menus(groups: Vec<Choice>, levels: Vec<Choice>, statuses: Vec<Choice>) -> AnyView {
-    let menu = |id: &'static str, label: String, links: Vec<Choice>| {
+fn wide_menus(groups: Vec<NavLink>, levels: Vec<NavLink>, statuses: Vec<NavLink>) -> AnyView {
+    let menu = |id: &'static str, label: String, links: Vec<NavLink>| {
         (!links.is_empty()).then(|| view! { <Menu id label trigger=Trigger::Chip links /> }.into_any())
     };
     view! {
         <div class="filter-menus">
-            {menu("group-filter", t!("console-people-group"), groups)}
-            {menu("level-filter", t!("console-people-level"), levels)}
+            {menu("group-filter", t!("console-group"), groups)}
+            {menu("level-filter", t!("console-level"), levels)}
             {menu("status-filter", t!("console-more"), statuses)}
         </div>
     }
     .into_any()
 }
 
-fn narrow_menu(query: &ListQuery, statuses: Vec<Choice>, levels: Vec<Choice>, groups: Vec<Choice>) -> AnyView {
-    let part = |title: String, links: Vec<Choice>| {
+fn narrow_menu(query: &ListQuery, statuses: Vec<NavLink>, levels: Vec<NavLink>, groups: Vec<NavLink>) -> AnyView {
+    let part = |title: String, links: Vec<NavLink>| {
         let has_links = !links.is_empty();
         let links: Vec<_> = links.into_iter().map(|link| link.link(None)).collect();
         has_links.then(|| view! { <p>{title}</p>{links} }.into_any())
     };
-    let file = vec![Choice::new(t!("console-people-export"), query.url(export::PATH, &[]))];
-    let parts =
-        [part(t!("console-people-level"), levels), part(t!("console-people-group"), groups), part("CSV".into(), file)];
+    let file = vec![NavLink::new(t!("console-export"), query.url(export::PATH, &[]))];
+    let parts = [part(t!("console-level"), levels), part(t!("console-group"), groups), part("CSV".into(), file)];
     view! {
         <div class="when-narrow">
             <Menu id="filters" label=t!("console-more") trigger=Trigger::Chip links=statuses>{parts}</Menu>
@@ -121,13 +122,13 @@ fn narrow_menu(query: &ListQuery, statuses: Vec<Choice>, levels: Vec<Choice>, gr
 pub fn sort_bar(query: &ListQuery, total: usize) -> AnyView {
     let current = query.order().order;
     let choice = |order: AccountOrder| {
-        Choice::new(order_label(order), query.with("sort", &AccountSort::from(order).to_string()))
+        NavLink::new(order_label(order), query.with("sort", &AccountSort::from(order).to_string()))
             .current(order == current)
     };
     let links = AccountOrder::ALL.into_iter().map(choice).collect();
     view! {
         <div class="sort-bar">
-            <p>{t!("console-people-total", count = total)}</p>
+            <p>{t_count!("console-people-total", count = total)}</p>
             <Menu id="orders" label=order_label(current) trigger=Trigger::Chip links />
         </div>
     }

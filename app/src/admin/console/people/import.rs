@@ -6,9 +6,10 @@ use postern_core::model::GroupName;
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
 use crate::admin::console::components::{
-    Bullets, Choice, Column, Columns, ConsolePage, FileField, GroupPicker, Panel, Place, SCRIPTS, Section, Table, Tags,
+    Banner, Bullets, Column, Columns, ConsolePage, FileField, GroupPicker, NavLink, Panel, Place, SCRIPTS, Section,
+    Table, Tags,
 };
-use crate::admin::console::{Frame, MAX_LISTED, authorize, done, load};
+use crate::admin::console::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load};
 use crate::admin::invitees::parse_groups;
 use crate::admin::views::first_entries;
 use crate::admin::{
@@ -24,6 +25,7 @@ const MAX_ROWS: usize = 1_000;
 
 const EXAMPLE: &str = "email,name,groups\nada@example.org,Ada King,staff;it\nben@example.org,Ben Cole,staff";
 
+/// The forms have no summary for a step-up, which cannot keep a file. The page is shown again instead.
 pub fn routes() -> Routes {
     Routes::new()
         .page(PAGE, || load(PAGE, load_page))
@@ -48,7 +50,9 @@ async fn import(file: Input, digest: Input, #[server(default)] groups: Vec<Strin
     let admin = authorize().await?;
     let groups = parse_groups(&groups.join(","), &[])?;
     let refusal = match admin.import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
-        Ok(report) => return Ok(done(Page::AdminPeople, report.describe(MAX_LISTED)).with_query("status=invited")),
+        Ok(report) => {
+            return Ok(done(Page::AdminPeople, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
+        }
         Err(UseCaseError::Refused(refusal @ AdminRefusal::ChangedSincePreview)) => refusal,
         Err(error) => return Err(error.into()),
     };
@@ -72,8 +76,9 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let picker = (frame.has(ManageAccounts) && !groups.is_empty())
         .then(|| view! { <GroupPicker name legend=t!("console-import-groups") groups chosen /> });
     let side = format_help(frame.has(ManageAccounts));
+    let hint = t!("console-import-file", "hint", count = i18n::number(crate::import::MAX_ROWS));
     let file = view! {
-        <FileField name=field!(Preview.file) label=t!("console-import-file") hint=t!("console-import-file", "hint") />
+        <FileField name=field!(Preview.file) label=t!("console-import-file") hint />
     };
     let actions = view! {
         <Submit label=t!("console-import", "preview") />
@@ -111,7 +116,7 @@ fn format_help(may_give_groups: bool) -> AnyView {
 fn preview_title(preview: &ImportPreview) -> String {
     match preview.people.len() {
         0 => t!("console-import-nobody"),
-        count => t!("console-import", "question", count = count),
+        count => t_count!("console-import", "question", count = count),
     }
 }
 
@@ -120,40 +125,51 @@ pub fn preview_view(frame: Frame, preview: ImportPreview, hidden: Vec<(&'static 
     let title = preview_title(&preview);
     let ImportPreview { people, report, .. } = preview;
     let lede = t!("console-import", "lede").into_any();
-    let parents = vec![Choice::new(t!("console-import"), PAGE.path())];
+    let parents = vec![NavLink::new(t!("console-import"), PAGE.path())];
     let facts = report_sections(&report);
     if people.is_empty() {
         let actions =
             view! { <ButtonLink label=t!("console-import-nobody", "button") href=PAGE.path() kind=Kind::Outlined /> };
         return view! { <ConsolePage frame title parents actions=actions.into_any()>{facts}</ConsolePage> }.into_any();
     }
-    let label = t!("console-import", "send", count = people.len());
+    let label = t_count!("console-import", "send", count = people.len());
     let actions = view! {
         <ButtonLink label=t!("console-cancel") href=PAGE.path() kind=Kind::Outlined />
         <ButtonForm once=true action=Import::PATH hidden label />
     }
     .into_any();
+    let warning = external_addresses(&people);
     let table = planned_people(people);
-    view! { <ConsolePage frame title parents lede actions><Columns side=facts>{table}</Columns></ConsolePage> }
+    view! { <ConsolePage frame title parents lede actions>{warning}<Columns side=facts>{table}</Columns></ConsolePage> }
         .into_any()
+}
+
+fn external_addresses(people: &[PlannedInvitation]) -> Option<AnyView> {
+    let external: Vec<_> = people.iter().filter(|person| person.is_external).collect();
+    let addresses = external.iter().map(|person| person.invitation.address.ascii_address.clone());
+    let addresses = first_entries(addresses, IMPORT_SUMMARY_LIMIT).join(", ");
+    let text = t!("console-import-external", addresses = addresses);
+    (!external.is_empty()).then(|| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any())
 }
 
 fn planned_people(people: Vec<PlannedInvitation>) -> AnyView {
     let new = people.iter().filter(|person| person.is_new).count();
-    let note = t!("console-import-counts", new = new, again = people.len() - new).into_any();
+    let note =
+        t!("console-import-counts", new = i18n::number(new), again = i18n::number(people.len() - new)).into_any();
     let omitted = people.len().saturating_sub(MAX_ROWS);
     let omitted = (omitted > 0).then(|| view! { <p class="hint">{t!("import-more-entries", count = omitted)}</p> });
     let rows = people.into_iter().take(MAX_ROWS).map(planned_person).collect();
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-people-email"), Place::SecondLine),
+        Column::new(t!("console-email"), Place::SecondLine),
         Column::new(t!("console-groups"), Place::SecondLine),
-        Column::new(t!("console-people-status"), Place::End),
+        Column::new(t!("console-status"), Place::End),
     ];
     view! { <Panel title=t!("console-people") note><Table columns rows /></Panel>{omitted} }.into_any()
 }
 
-fn planned_person(PlannedInvitation { invitation, is_new, has_chosen_user_name }: PlannedInvitation) -> Vec<AnyView> {
+fn planned_person(person: PlannedInvitation) -> Vec<AnyView> {
+    let PlannedInvitation { invitation, is_new, has_chosen_user_name, .. } = person;
     let user_name = has_chosen_user_name.then(|| view! { " "<span class="hint">{invitation.user_name}</span> });
     let groups: Vec<String> = invitation.groups.into_iter().map(String::from).collect();
     let (text, tone) =
@@ -172,14 +188,14 @@ fn report_sections(report: &InvitationReport) -> AnyView {
         groups.iter().map(|(name, count)| format!("{name} ({})", i18n::number(*count))).collect()
     };
     let tags = |title: String, names: Vec<String>| {
-        let names = first_entries(names.into_iter(), MAX_LISTED);
+        let names = first_entries(names.into_iter(), IMPORT_SUMMARY_LIMIT);
         (!names.is_empty()).then(|| view! { <Section title><Tags names /></Section> }.into_any())
     };
     let mut items = first_entries(report.skipped.iter().map(ToString::to_string), MAX_ROWS);
     if report.already_invited > 0 {
-        items.insert(0, t!("console-import-already-invited", count = report.already_invited));
+        items.insert(0, t_count!("console-import-already-invited", count = report.already_invited));
     }
-    let title = t!("console-bulk-skipped", count = report.skipped.len() + report.already_invited);
+    let title = t_count!("console-bulk-skipped", count = report.skipped.len() + report.already_invited);
     [
         tags(t!("console-groups"), counted(&report.groups)),
         tags(t!("console-import-new-groups"), report.created_groups.clone()),

@@ -3,10 +3,10 @@
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{Language, Refusal};
 
-use crate::admin::console::components::{Columns, ConsolePage, Form, GroupPicker, Panel, SCRIPTS, Section, Select};
+use crate::admin::console::components::{Columns, ConsolePage, FormPanel, GroupPicker, SCRIPTS, Section, Select};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
 use crate::admin::invitees::InviteeFields;
-use crate::admin::{AccountView, AdminRefusal, AdminService, GroupView, Result};
+use crate::admin::{AdminRefusal, AdminService, GroupView, Result};
 use crate::i18n;
 use crate::ui::prelude::*;
 
@@ -25,12 +25,8 @@ pub fn routes() -> Routes {
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(SupportAccounts)?;
-    let again = match query("person") {
-        Some(id) => Some(admin.account(&id).await?),
-        None => None,
-    };
     let groups = admin.groups().await?;
-    Ok(Reply::page(t!("console-invite"), SCRIPTS, view(frame, groups, again.as_ref())))
+    Ok(Reply::page(t!("console-invite-person"), SCRIPTS, view(frame, groups)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/invite", protocol = HtmlForm)]
@@ -42,9 +38,13 @@ async fn invite(
     #[server(default)] groups: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
-    let [name, username, language] = [name, username, language].map(|field| Some(field.text().to_owned()));
-    let fields =
-        InviteeFields { address: address.text().to_owned(), name, username, groups: Some(groups.join(",")), language };
+    let fields = InviteeFields {
+        address: address.text().to_owned(),
+        name: Some(name.text().to_owned()),
+        username: Some(username.text().to_owned()),
+        groups: Some(groups.join(",")),
+        language: Some(language.text().to_owned()),
+    };
     let invitation = admin.invite(fields.parse(&[], i18n::current())?).await?;
     let mut lines = vec![t!("admin-invited", address = invitation.address.address)];
     lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
@@ -53,34 +53,29 @@ async fn invite(
 
 async fn summarize(form: Invite) -> UiResult<ActionSummary> {
     Ok(action_summary(t!("console-invite", "button"))
-        .detail(t!("console-invite-address"), form.address.text())
+        .detail(t!("console-email-address"), form.address.text())
         .detail(t!("console-name"), form.name.text())
         .detail(t!("account-user-name"), form.username.text())
         .detail(t!("console-groups"), form.groups.join(", ")))
 }
 
-/// `again` is somebody who was invited before.
-pub fn view(frame: Frame, groups: Vec<GroupView>, again: Option<&AccountView>) -> AnyView {
-    let field = |name: &'static str, label: String, earlier: Option<&String>, presence| {
-        let value = frame.flash.echoed(name).or(earlier.map(String::as_str)).unwrap_or_default().to_owned();
+pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let field = |name: &'static str, label: String, presence| {
+        let value = frame.entered(Invite::PATH, name, "");
         let refused = is_refused(&frame, name);
         view! { <TextField name label value presence refused autocomplete="off" /> }.into_any()
     };
-    let address = again.map(|account| &account.address.address);
-    let address = field(field!(Invite.address), t!("console-invite-address"), address, Presence::Required);
-    let name = again.and_then(|account| account.display_name.as_ref());
-    let name = field(field!(Invite.name), t!("console-invite-name"), name, Presence::Optional);
+    let address = field(field!(Invite.address), t!("console-email-address"), Presence::Required);
+    let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
     let grants = frame.has(ManageAccounts).then(|| grants(&frame, groups));
     let language = language_field(&frame);
-    let side = other_ways(&frame);
+    let side = alternatives(&frame);
     view! {
-        <ConsolePage frame title=t!("console-invite")>
+        <ConsolePage frame title=t!("console-invite-person")>
             <Columns side>
-                <Panel is_narrow=true is_padded=true>
-                    <Form action=Invite::PATH label=t!("console-invite", "button") cancel=Page::AdminPeople.path()>
-                        {[Some(address), Some(name), grants, Some(language)]}
-                    </Form>
-                </Panel>
+                <FormPanel action=Invite::PATH label=t!("console-invite", "button") cancel=Page::AdminPeople.path()>
+                    {[Some(address), Some(name), grants, Some(language)]}
+                </FormPanel>
             </Columns>
         </ConsolePage>
     }
@@ -106,7 +101,7 @@ fn grants(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
             name=field!(Invite.username)
             label=t!("console-invite-user-name")
             hint=t!("console-invite-user-name", "hint")
-            value=frame.echoed(Invite::PATH, field!(Invite.username))
+            value=frame.entered(Invite::PATH, field!(Invite.username), "")
             presence=Presence::Optional
             refused=is_refused(frame, field!(Invite.username))
             autocomplete="off"
@@ -118,13 +113,12 @@ fn grants(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
 fn language_field(frame: &Frame) -> AnyView {
     let name = field!(Invite.language);
     let options = Language::ALL.map(|language| (language.tag().to_owned(), language.name().to_owned())).into();
-    let echoed = frame.flash.echoed(name).filter(|tag| !tag.is_empty());
-    let chosen = echoed.unwrap_or(i18n::current().tag()).to_owned();
+    let chosen = frame.entered(Invite::PATH, name, i18n::current().tag());
     view! { <Select name label=t!("console-invite-language") options chosen /> }.into_any()
 }
 
-fn other_ways(frame: &Frame) -> AnyView {
-    let way = |title: String, text: String, label: String, page: Page| {
+fn alternatives(frame: &Frame) -> AnyView {
+    let section = |title: String, text: String, label: String, page: Page| {
         view! {
             <Section title>
                 <p class="quiet">{text}</p>
@@ -134,9 +128,9 @@ fn other_ways(frame: &Frame) -> AnyView {
         .into_any()
     };
     let import =
-        way(t!("console-invite-many"), t!("console-invite-many", "text"), t!("console-import"), Page::AdminImport);
+        section(t!("console-invite-many"), t!("console-invite-many", "text"), t!("console-import"), Page::AdminImport);
     let release = frame.has(ManageAccounts).then(|| {
-        way(
+        section(
             t!("console-release", "question"),
             t!("console-release", "text"),
             t!("console-release"),

@@ -1,22 +1,22 @@
 //! The list of people.
 
 use postern_core::model::Permission::{ManageRoles, SupportAccounts};
-use postern_core::model::{GroupName, Timestamp};
+use postern_core::model::Timestamp;
 
-use super::filters::{filters, sort_bar, status_label};
+use super::filters::{filters, sort_bar};
 use super::list_query::ListQuery;
-use super::selection::{self, Selected};
+use super::selection::{self, Preselection};
 use super::{bulk_texts, export};
 use crate::admin::console::components::{
-    Choice, Column, ConsolePage, Direction, Empty, Level, Menu, Pager, PersonLink, Place, SCRIPTS, Status, Table,
-    Trigger, person_url, url,
+    AccountStateBadge, Banner, Column, ConsolePage, Direction, EmptyState, Level, Menu, NavLink, Pager, PersonLink,
+    Place, SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
 };
 use crate::admin::console::email::LastEmailStatus;
 use crate::admin::console::{Frame, load, query_string};
-use crate::admin::{AccountState, AdminService, BulkAction, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
+use crate::admin::{AccountState, AdminService, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;
-use crate::users::{AccountOrder, AccountSort, AccountStatus};
+use crate::users::{AccountOrder, AccountSort};
 
 const PAGE: Page = Page::AdminPeople;
 
@@ -38,22 +38,24 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 
 pub fn view(frame: Frame, query: &ListQuery, list: &PeopleList, groups: &[GroupView], selects_all: bool) -> AnyView {
     let actions = header_actions(&frame, query);
+    let help = (query.help == "role" && frame.has(ManageRoles))
+        .then(|| view! { <Banner tone=Tone::Neutral>{t!("console-people-add-administrator")}</Banner> }.into_any());
     let is_unused = frame.totals.people == 0 && !query.is_filtered();
     let filters = (!is_unused).then(|| filters(query, &list.counts, groups));
     let content = if is_unused {
-        view! { <Empty icon=IconName::User title=t!("console-people-none") text=t!("console-people-none", "text") /> }
-            .into_any()
+        let text = t!("console-people-none", "text");
+        view! { <EmptyState icon=IconName::User title=t!("console-people-none") text /> }.into_any()
     } else if list.people.is_empty() {
         no_match()
     } else {
         people(&frame, query, list, selects_all)
     };
-    view! { <ConsolePage frame title=t!("console-people") actions>{filters}{content}</ConsolePage> }.into_any()
+    view! { <ConsolePage frame title=t!("console-people") actions>{help}{filters}{content}</ConsolePage> }.into_any()
 }
 
 fn header_actions(frame: &Frame, query: &ListQuery) -> AnyView {
     let link = |label: String, href: String, icon, kind| view! { <ButtonLink label href icon kind /> }.into_any();
-    let export = link(t!("console-people-export"), query.url(export::PATH, &[]), IconName::Download, Kind::Outlined);
+    let export = link(t!("console-export"), query.url(export::PATH, &[]), IconName::Download, Kind::Outlined);
     let import = link(t!("console-import"), Page::AdminImport.to_string(), IconName::Upload, Kind::Outlined);
     let invite = link(t!("console-invite"), Page::AdminInvite.to_string(), IconName::Plus, Kind::Filled);
     let may_invite = frame.has(SupportAccounts);
@@ -63,9 +65,9 @@ fn header_actions(frame: &Frame, query: &ListQuery) -> AnyView {
 
 fn no_match() -> AnyView {
     view! {
-        <Empty icon=IconName::Search title=t!("console-people-no-match")>
+        <EmptyState icon=IconName::Search title=t!("console-people-no-match")>
             <ButtonLink label=t!("console-people-no-match", "button") href=PAGE.path() kind=Kind::Quiet />
-        </Empty>
+        </EmptyState>
     }
     .into_any()
 }
@@ -73,16 +75,16 @@ fn no_match() -> AnyView {
 fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool) -> AnyView {
     let actions = selection::actions(frame);
     let selected = match (selects_all, list.people.len() == list.total) {
-        (false, _) => Selected::Nobody,
-        (true, true) => Selected::Page,
-        (true, false) => Selected::AllPages,
+        (false, _) => Preselection::Nobody,
+        (true, true) => Preselection::Page,
+        (true, false) => Preselection::AllPages,
     };
     let may_act = !actions.is_empty();
     let row = |person: &ListedPerson| {
         let mut cells = cells(person, frame.now);
         if may_act {
-            cells.insert(0, selection::checkbox(&person.account.id, name(person), selected));
-            cells.push(row_menu(frame, query, person, &actions));
+            cells.insert(0, selection::checkbox(&person.account.id, person.account.name(), selected));
+            cells.push(row_menu(query, person));
         }
         cells
     };
@@ -112,16 +114,12 @@ fn columns(query: &ListQuery) -> Vec<Column> {
     };
     vec![
         sortable(t!("console-name"), Place::FirstLine, AccountOrder::Name),
-        sortable(t!("console-people-email"), Place::SecondLine, AccountOrder::Address),
-        sortable(t!("console-people-status"), Place::End, AccountOrder::Status),
+        sortable(t!("console-email"), Place::SecondLine, AccountOrder::Address),
+        sortable(t!("console-status"), Place::End, AccountOrder::Status),
         sortable(t!("console-people-level-or-invitation"), Place::End, AccountOrder::Level),
         Column::new(t!("console-groups"), Place::WideOnly),
         sortable(t!("console-people-last-sign-in"), Place::WideOnly, AccountOrder::LastSignIn),
     ]
-}
-
-fn name(person: &ListedPerson) -> &str {
-    person.account.display_name.as_ref().unwrap_or(&person.account.user_name)
 }
 
 fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
@@ -134,24 +132,13 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
         None => ().into_any(),
     };
     vec![
-        view! { <PersonLink id=account.id.clone() name=name(person).to_owned() is_invited />{role} }.into_any(),
+        view! { <PersonLink id=account.id.clone() name=account.name().to_owned() is_invited />{role} }.into_any(),
         view! { <bdi>{account.address.address.clone()}</bdi> }.into_any(),
-        state(account.state),
+        view! { <AccountStateBadge state=account.state is_in_list=true /> }.into_any(),
         level,
-        group_names(&account.groups).into_any(),
+        names_in_cell(&account.groups, MAX_GROUPS_WIDTH).into_any(),
         last_sign_in(person.last_sign_in, now),
     ]
-}
-
-fn state(state: AccountState) -> AnyView {
-    let badge = |status, tone| view! { <Badge text=status_label(status) tone /> }.into_any();
-    match state {
-        AccountState::Invited => badge(AccountStatus::Invited, Tone::Warning),
-        AccountState::Disabled => badge(AccountStatus::Disabled, Tone::Neutral),
-        AccountState::Active => {
-            view! { <Status tone=Tone::Positive text=status_label(AccountStatus::Active) /> }.into_any()
-        }
-    }
 }
 
 fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
@@ -170,18 +157,6 @@ fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
     }
 }
 
-fn group_names(groups: &[GroupName]) -> String {
-    let mut text = String::new();
-    for (index, group) in groups.iter().enumerate() {
-        let longer = if index == 0 { group.to_string() } else { format!("{text}, {group}") };
-        if index > 0 && longer.len() > MAX_GROUPS_WIDTH {
-            return format!("{text}\u{a0}+{}", groups.len() - index);
-        }
-        text = longer;
-    }
-    text
-}
-
 fn last_sign_in(at: Option<Timestamp>, now: Timestamp) -> AnyView {
     match at {
         Some(at) if time::ago(at, now).is_some() => view! { <RelativeTime at now /> }.into_any(),
@@ -190,39 +165,29 @@ fn last_sign_in(at: Option<Timestamp>, now: Timestamp) -> AnyView {
     }
 }
 
-/// Offers those of the `actions` that apply to a person.
-fn row_menu(frame: &Frame, query: &ListQuery, person: &ListedPerson, actions: &[BulkAction]) -> AnyView {
+fn row_menu(query: &ListQuery, person: &ListedPerson) -> AnyView {
     let account = &person.account;
-    let is_invited = account.state == AccountState::Invited;
-    let has_invitation = is_invited && person.invitation_expires_at.is_some();
-    let applies = |action: &&BulkAction| match action {
-        BulkAction::AddToGroup => true,
-        BulkAction::RemoveFromGroup => !account.groups.is_empty(),
-        BulkAction::ResendInvitation | BulkAction::RevokeInvitation => has_invitation,
-        BulkAction::Remind => account.state == AccountState::Active && person.level == Some(1),
-        BulkAction::Disable => account.state != AccountState::Disabled,
-    };
-    let mut links = vec![Choice::new(t!("console-people-open"), person_url(&account.id))];
-    if account.role.is_none() || frame.has(ManageRoles) {
-        if is_invited && !has_invitation {
-            links.push(Choice::new(t!("console-invite-again"), url(Page::AdminInvite, &[("person", &account.id)])));
-        }
-        links.extend(actions.iter().filter(applies).map(|action| {
-            let href = query.url(Page::AdminBulkAction, &[("action", action.name()), ("person", &account.id)]);
-            Choice::new(bulk_texts::label(*action), href)
-        }));
-    }
-    let label = t!("console-people-actions-for", name = name(person));
+    let mut links = vec![NavLink::new(t!("console-people-open"), person_url(&account.id))];
+    links.extend(person.actions.iter().map(|action| {
+        let href = query.url(Page::AdminBulkAction, &[("action", action.name()), ("person", &account.id)]);
+        NavLink::new(bulk_texts::label(*action), href)
+    }));
+    let label = t!("console-people-actions-for", name = account.name());
     view! { <Menu id=format!("actions-{}", account.id) label trigger=Trigger::Dots links /> }.into_any()
 }
 
 fn pager(query: &ListQuery, list: &PeopleList) -> AnyView {
     let summary = if list.people.len() == list.total {
-        t!("console-people-total", count = list.total)
+        t_count!("console-people-total", count = list.total)
     } else {
-        t!("console-people-range", first = list.offset + 1, last = list.offset + list.people.len(), count = list.total)
+        t!(
+            "console-people-range",
+            first = i18n::number(list.offset + 1),
+            last = i18n::number(list.offset + list.people.len()),
+            count = i18n::number(list.total)
+        )
     };
     let first = (list.offset > 0).then(|| query.with("cursor", ""));
-    let next = list.next.as_ref().map(|cursor| Choice::new(t!("console-next"), query.with("cursor", cursor)));
+    let next = list.next.as_ref().map(|cursor| NavLink::new(t!("console-next"), query.with("cursor", cursor)));
     view! { <Pager summary first next /> }.into_any()
 }

@@ -19,6 +19,8 @@ pub struct ListQuery {
     pub sort: String,
     /// The id of the group on whose page people were chosen, instead of in the list.
     pub from: String,
+    /// `role` if the list says how to grant one.
+    pub help: String,
 }
 
 impl ListQuery {
@@ -35,6 +37,7 @@ impl ListQuery {
             level: get("level"),
             sort: get("sort"),
             from: get("from"),
+            help: get("help"),
         }
     }
 
@@ -61,7 +64,7 @@ impl ListQuery {
 
     /// Returns the parameters that are set.
     pub fn fields(&self) -> Vec<(&'static str, String)> {
-        let Self { search, group, status, level, sort, from } = self.clone();
+        let Self { search, group, status, level, sort, from, help } = self.clone();
         let all = [
             ("search", search),
             ("group", group),
@@ -69,6 +72,7 @@ impl ListQuery {
             ("level", level),
             ("sort", sort),
             ("from", from),
+            ("help", help),
         ];
         all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
     }

@@ -2,7 +2,7 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use crate::admin::console::components::{ConsolePage, Form, Panel, SCRIPTS};
+use crate::admin::console::components::{ConsolePage, FormPanel, SCRIPTS};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;
 use crate::admin::{AdminService, Result};
@@ -29,20 +29,19 @@ async fn release(address: Input) -> UiResult {
 }
 
 async fn summarize(form: Release) -> UiResult<ActionSummary> {
-    Ok(action_summary(t!("console-release")).detail(t!("console-invite-address"), form.address.text()))
+    Ok(action_summary(t!("console-release")).detail(t!("console-email-address"), form.address.text()))
 }
 
 pub fn view(frame: Frame) -> AnyView {
     let name = field!(Release.address);
-    let value = frame.echoed(Release::PATH, name);
+    let value = frame.entered(Release::PATH, name, "");
+    let cancel = Page::AdminInvite.path();
     view! {
         <ConsolePage frame title=t!("console-release")>
-            <Panel is_narrow=true is_padded=true>
-                <Form action=Release::PATH label=t!("recovery-release") kind=Kind::Danger cancel=Page::AdminInvite.path()>
-                    <p>{t!("console-release", "warning")}</p>
-                    <TextField name label=t!("console-invite-address") value autocomplete="off" />
-                </Form>
-            </Panel>
+            <FormPanel action=Release::PATH label=t!("recovery-release") kind=Kind::Danger cancel>
+                <p>{t!("console-release", "warning")}</p>
+                <TextField name label=t!("console-email-address") value autocomplete="off" />
+            </FormPanel>
         </ConsolePage>
     }
     .into_any()

@@ -35,10 +35,10 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     });
     add("-confirm", Page::AdminBulkAction, admin, &confirmation);
     add("-results", Page::AdminBulkResult, admin, &|frame| {
-        let links = bulk_result::onward_links(Page::AdminPeople.to_string(), None);
+        let links = bulk_result::onward_links(&ListQuery::default(), None);
         bulk_result::view(frame, BulkAction::AddToGroup, "staff", entries(), links)
     });
-    add("-invite", Page::AdminInvite, admin, &|frame| invite::view(frame, groups(), None));
+    add("-invite", Page::AdminInvite, admin, &|frame| invite::view(frame, groups()));
     add("-release", Page::AdminReleaseAddress, admin, &release::view);
     add("-import-refused", Page::AdminImport, admin, &|frame| {
         let flash = AdminRefusal::from(vec![FileProblem::new("7", invalid("address"))]).into();
@@ -76,11 +76,17 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
         groups: vec!["staff".parse().expect("a group")],
         last_email: None,
     };
+    let actions = match state {
+        AccountState::Invited => vec![BulkAction::Disable, BulkAction::ResendInvitation],
+        AccountState::Active => vec![BulkAction::Remind, BulkAction::Disable],
+        AccountState::Disabled => Vec::new(),
+    };
     ListedPerson {
         account,
         level: has_signed_in.then_some(1),
         last_sign_in: has_signed_in.then(at),
         invitation_expires_at: (!has_signed_in).then(|| at() - Duration::from_hours(24)),
+        actions,
     }
 }
 
@@ -146,6 +152,6 @@ fn preview() -> ImportPreview {
         created_groups: vec!["sales".to_owned()],
         ignored_columns: vec!["Office".to_owned()],
     };
-    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true }];
+    let people = vec![PlannedInvitation { invitation, is_new: false, has_chosen_user_name: true, is_external: true }];
     ImportPreview { people, report, digest: String::new() }
 }

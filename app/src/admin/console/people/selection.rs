@@ -14,7 +14,7 @@ const PROMINENT_ACTIONS: usize = 3;
 
 /// Who is selected when the page loads.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Selected {
+pub enum Preselection {
     Nobody,
     /// Everybody in a list that fits on one page. Single people can be deselected.
     Page,
@@ -27,7 +27,7 @@ pub fn actions(frame: &Frame) -> Vec<BulkAction> {
     BulkAction::ALL.into_iter().filter(|action| frame.has(action.permission())).collect()
 }
 
-pub fn checkbox(id: &str, name: &str, selected: Selected) -> AnyView {
+pub fn checkbox(id: &str, name: &str, selected: Preselection) -> AnyView {
     view! {
         <label>
             <input
@@ -35,8 +35,8 @@ pub fn checkbox(id: &str, name: &str, selected: Selected) -> AnyView {
                 name="person"
                 value=id.to_owned()
                 aria-label=t!("console-people-select", name = name)
-                checked={selected != Selected::Nobody}
-                disabled={selected == Selected::AllPages}
+                checked={selected != Preselection::Nobody}
+                disabled={selected == Preselection::AllPages}
             />
         </label>
     }
@@ -44,11 +44,11 @@ pub fn checkbox(id: &str, name: &str, selected: Selected) -> AnyView {
 }
 
 /// Puts `list`, which has `total` people on all its pages, into the form.
-pub fn form(query: &ListQuery, actions: &[BulkAction], selected: Selected, total: usize, list: AnyView) -> AnyView {
+pub fn form(query: &ListQuery, actions: &[BulkAction], selected: Preselection, total: usize, list: AnyView) -> AnyView {
     let mut fields = query.fields();
-    fields.extend((selected == Selected::AllPages).then(|| ("all", "yes".to_owned())));
-    let select_all = (selected == Selected::Nobody).then(|| {
-        view! { <a href=query.with("select", "all")>{t!("console-people-select-all", count = total)}</a> }
+    fields.extend((selected == Preselection::AllPages).then(|| ("all", "yes".to_owned())));
+    let select_all = (selected == Preselection::Nobody).then(|| {
+        view! { <a href=query.with("select", "all")>{t!("console-people-select-all", count = i18n::number(total))}</a> }
     });
     view! {
         <form method="get" action=Page::AdminBulkAction.path() class="people" novalidate=true>
@@ -65,8 +65,8 @@ pub fn form(query: &ListQuery, actions: &[BulkAction], selected: Selected, total
     .into_any()
 }
 
-fn count(selected: Selected, total: usize) -> AnyView {
-    if selected == Selected::AllPages {
+fn count(selected: Preselection, total: usize) -> AnyView {
+    if selected == Preselection::AllPages {
         return view! { <p>{t!("console-people-selected", count = i18n::number(total))}</p> }.into_any();
     }
     let [before, after] = i18n::split_at_slot(&t!("console-people-selected", count = SLOT));
@@ -91,10 +91,10 @@ fn buttons(actions: &[BulkAction]) -> AnyView {
     .into_any()
 }
 
-fn clear_button(query: &ListQuery, selected: Selected) -> AnyView {
+fn clear_button(query: &ListQuery, selected: Preselection) -> AnyView {
     let label = t!("console-people-clear-selection");
     let icon = view! { <Icon name=IconName::Close /> };
-    if selected == Selected::Nobody {
+    if selected == Preselection::Nobody {
         view! { <button type="reset" class="icon-button" aria-label=label>{icon}</button> }.into_any()
     } else {
         view! { <a class="icon-button" href=query.with("select", "") aria-label=label>{icon}</a> }.into_any()

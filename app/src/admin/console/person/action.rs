@@ -2,22 +2,22 @@
 
 use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, SupportAccounts};
 
-use super::subject::{Subject, changed, factor_name, name_of, summarize};
-use crate::admin::console::components::{Choice, url};
-use crate::admin::console::{authorize, done};
+use super::context::{PersonContext, changed, factor_name, summarize};
+use crate::admin::console::components::{NavLink, url};
+use crate::admin::console::{authorize, done, require_to_change};
 use crate::admin::operation::parse;
 use crate::admin::reminders::Reminder;
 use crate::admin::{AccountState, AccountView, AdminService, Reason, Result, SignInMethod};
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
-    let echoed = [field!(ChangePerson.id), field!(ChangePerson.operation), field!(ChangePerson.item)];
+    let echoed = [field!(ChangePerson.id), field!(ChangePerson.action), field!(ChangePerson.item)];
     Routes::new().form::<ChangePerson>(Page::AdminPerson, &echoed).with_summary(summarize_change)
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PersonAction {
-    Unlock,
+    Unblock,
     RemindOfFactor,
     RemindOfPasskey,
     ResendInvitation,
@@ -37,7 +37,7 @@ pub enum PersonAction {
 
 impl PersonAction {
     const ALL: [Self; 14] = [
-        Self::Unlock,
+        Self::Unblock,
         Self::RemindOfFactor,
         Self::RemindOfPasskey,
         Self::ResendInvitation,
@@ -55,7 +55,7 @@ impl PersonAction {
 
     const fn name(self) -> &'static str {
         match self {
-            Self::Unlock => "unblock",
+            Self::Unblock => "unblock",
             Self::RemindOfFactor => "remind",
             Self::RemindOfPasskey => "remind-passkey",
             Self::ResendInvitation => "resend-invitation",
@@ -85,13 +85,13 @@ impl PersonAction {
     }
 
     pub const fn is_destructive(self) -> bool {
-        use PersonAction::{Enable, InviteAgain, RemindOfFactor, RemindOfPasskey, ResendInvitation, Unlock};
-        !matches!(self, Unlock | RemindOfFactor | RemindOfPasskey | ResendInvitation | InviteAgain | Enable)
+        use PersonAction::{Enable, InviteAgain, RemindOfFactor, RemindOfPasskey, ResendInvitation, Unblock};
+        !matches!(self, Unblock | RemindOfFactor | RemindOfPasskey | ResendInvitation | InviteAgain | Enable)
     }
 
     pub fn label(self) -> String {
         match self {
-            Self::Unlock => t!("console-person-unlock"),
+            Self::Unblock => t!("console-person-unlock"),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind"),
             Self::ResendInvitation => t!("console-person-resend"),
             Self::InviteAgain => t!("console-person-invite-again"),
@@ -108,19 +108,19 @@ impl PersonAction {
     }
 
     /// Returns whether the operator may take the action, and it would do something.
-    pub fn is_offered(self, subject: &Subject) -> bool {
-        let person = &subject.person;
+    pub fn is_offered(self, context: &PersonContext) -> bool {
+        let person = &context.person;
         let account = &person.account;
         let best_method = person.sign_in.methods.first();
-        let is_revoked = subject.has_reason(|reason| *reason == Reason::InvitationRevoked);
+        let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
         let is_invited = account.state == AccountState::Invited;
-        let may_replace_invitation = !person.has_administrators_grants || subject.may(ManageAccounts);
+        let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
         let applies = match self {
-            Self::Unlock => subject.has_reason(|reason| {
+            Self::Unblock => context.has_reason(|reason| {
                 matches!(reason, Reason::FactorWaits { .. } | Reason::FactorBlocked { .. } | Reason::LongerCodes)
             }),
             Self::RemindOfFactor => best_method == Some(&SignInMethod::EmailCode),
-            Self::RemindOfPasskey => best_method == Some(&SignInMethod::SecondFactor) && !subject.has_key(),
+            Self::RemindOfPasskey => best_method == Some(&SignInMethod::SecondFactor) && !context.has_key(),
             Self::ResendInvitation => is_invited && !is_revoked,
             Self::InviteAgain => is_revoked && may_replace_invitation,
             Self::RevokeInvitation => is_invited && !is_revoked && may_replace_invitation,
@@ -133,29 +133,29 @@ impl PersonAction {
             Self::Enable => account.state == AccountState::Disabled,
             Self::Delete => true,
         };
-        applies && subject.may(self.permission())
+        applies && context.may(self.permission())
     }
 
-    pub fn fields(self, subject: &Subject, item: &str) -> Vec<(&'static str, String)> {
-        let mut fields = subject.id_field();
-        fields.push((field!(ChangePerson.operation), self.name().to_owned()));
+    pub fn fields(self, context: &PersonContext, item: &str) -> Vec<(&'static str, String)> {
+        let mut fields = context.id_field();
+        fields.push((field!(ChangePerson.action), self.name().to_owned()));
         fields.extend((!item.is_empty()).then(|| (field!(ChangePerson.item), item.to_owned())));
         fields
     }
 
-    pub fn confirmation_url(self, subject: &Subject, item: &str) -> String {
-        url(Page::AdminPersonConfirm, &[("id", &subject.account().id), ("action", self.name()), ("item", item)])
+    pub fn confirmation_url(self, context: &PersonContext, item: &str) -> String {
+        url(Page::AdminPersonConfirm, &[("id", &context.account().id), ("action", self.name()), ("item", item)])
     }
 
     /// Returns the link to the confirmation page, if the action is offered.
-    pub fn link(self, subject: &Subject) -> Option<Choice> {
-        self.is_offered(subject).then(|| Choice::new(self.label(), self.confirmation_url(subject, "")))
+    pub fn link(self, context: &PersonContext) -> Option<NavLink> {
+        self.is_offered(context).then(|| NavLink::new(self.label(), self.confirmation_url(context, "")))
     }
 
     /// Renders a button that acts without asking, if the action is offered.
-    pub fn button(self, subject: &Subject, kind: Kind) -> Option<AnyView> {
-        self.is_offered(subject).then(|| {
-            let hidden = self.fields(subject, "");
+    pub fn button(self, context: &PersonContext, kind: Kind) -> Option<AnyView> {
+        self.is_offered(context).then(|| {
+            let hidden = self.fields(context, "");
             view! { <ButtonForm once=true action=ChangePerson::PATH label=self.label() kind hidden /> }.into_any()
         })
     }
@@ -164,9 +164,9 @@ impl PersonAction {
     async fn run(self, admin: &AdminService, id: &str, account: &AccountView, item: &str) -> Result<()> {
         let address = || parse(&account.address.address, "address");
         match self {
-            Self::Unlock => admin.unblock(&id).await,
+            Self::Unblock => admin.unblock(&id).await,
             Self::RemindOfFactor => admin.remind(&id, &Reminder::SECOND_FACTOR).await,
-            Self::RemindOfPasskey => admin.remind(&id, &Reminder { level: 3, ..Reminder::SECOND_FACTOR }).await,
+            Self::RemindOfPasskey => admin.remind(&id, &Reminder::PASSKEY).await,
             Self::ResendInvitation => admin.resend_invitation(&address()?).await.map(drop),
             Self::InviteAgain => admin.invite_again(&id).await.map(drop),
             Self::RevokeInvitation => admin.revoke_invitation(&address()?).await,
@@ -183,11 +183,11 @@ impl PersonAction {
 
     /// Says what the action has done. `account` is from before it.
     fn report(self, account: &AccountView, item: &str) -> String {
-        let name = name_of(account);
+        let name = account.name();
         let address = account.address.address.as_str();
         let method = describe_item(account, item).unwrap_or_default();
         match self {
-            Self::Unlock => t!("console-person-unlock", "done", name = name),
+            Self::Unblock => t!("console-person-unlock", "done", name = name),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind", "done", address = address),
             Self::ResendInvitation | Self::InviteAgain => t!("console-person-resend", "done", address = address),
             Self::RevokeInvitation => t!("console-person-revoke-invitation", "done", name = name),
@@ -211,21 +211,19 @@ fn describe_item(account: &AccountView, id: &str) -> Option<String> {
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/change", protocol = HtmlForm)]
-pub async fn change_person(id: Input, operation: Input, item: Input) -> UiResult {
+pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
     let admin = authorize().await?;
-    let action = PersonAction::parse(operation.text()).ok_or(UiError::BadRequest)?;
+    let action = PersonAction::parse(action.text()).ok_or(UiError::BadRequest)?;
     admin.require(action.permission())?;
     let account = admin.account(&id.text()).await?;
-    if account.role.is_some() {
-        admin.require(ManageRoles)?;
-    }
+    require_to_change(&admin, account.role.is_some(), action.permission())?;
     action.run(&admin, id.text(), &account, item.text()).await?;
     let report = action.report(&account, item.text());
     Ok(if action == PersonAction::Delete { done(Page::AdminPeople, report) } else { changed(&account, report) })
 }
 
 async fn summarize_change(form: ChangePerson) -> UiResult<ActionSummary> {
-    let action = PersonAction::parse(form.operation.text()).ok_or(UiError::BadRequest)?;
+    let action = PersonAction::parse(form.action.text()).ok_or(UiError::BadRequest)?;
     let (summary, account) = summarize(&form.id, action.label()).await?;
     let item = || describe_item(&account, form.item.text()).ok_or(UiError::BadRequest);
     let summary = match action {

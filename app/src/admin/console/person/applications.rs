@@ -1,11 +1,9 @@
 //! The applications that a person can and cannot open, each with the reason.
 
-use postern_core::rules::gate::Member;
-use postern_core::rules::sign_up::AllowListEntry;
-
-use super::subject::{Subject, quiet_link, section_link};
+use super::context::PersonContext;
 use crate::admin::console::components::{
-    ApplicationLink, Banner, Column, Empty, Hidden, Level, Panel, Place, Status, Table,
+    AccessStatus, ApplicationLink, Banner, Column, EmptyLine, EmptyState, Hidden, Level, Panel, Place, Status, Table,
+    describe_verdict, quiet_link, section_link,
 };
 use crate::applications::{AccessVerdict, ApplicationAccess};
 use crate::i18n::time;
@@ -21,45 +19,52 @@ pub struct CheckedUrl {
     pub verdict: Option<AccessVerdict>,
 }
 
-/// Lists first what the person should be able to open and cannot.
-pub fn panel(subject: &Subject) -> AnyView {
+pub fn panel(context: &PersonContext) -> AnyView {
     let title = t!("console-applications");
-    let mut applications: Vec<_> = subject.person.applications.iter().collect();
+    let mut applications: Vec<_> = context.person.applications.iter().collect();
     if applications.is_empty() {
-        return view! { <Panel title><p class="nothing">{t!("console-person-applications", "none")}</p></Panel> }
-            .into_any();
+        return view! { <Panel title><EmptyLine text=t!("console-person-applications", "none") /></Panel> }.into_any();
     }
-    applications.sort_by_key(|it| (it.verdict.is_allowed() && it.upcoming_level.is_none(), !it.verdict.is_entitled()));
+    applications.sort_by_key(|application| rank(application));
     applications.truncate(MAX_IN_OVERVIEW);
-    let href = subject.tab_url("applications");
+    let href = context.tab_url("applications");
     let check = quiet_link(t!("console-person-check-url"), format!("{href}#url"));
     let actions = (check, section_link(t!("console-show-all"), &title, href)).into_any();
-    let note = count(subject);
+    let note = count(context);
     let table = table(applications);
     view! { <Panel title note actions>{table}</Panel> }.into_any()
 }
 
-pub fn tab(subject: &Subject, checked: CheckedUrl) -> AnyView {
-    if subject.person.applications.is_empty() {
-        return view! { <Empty icon=IconName::Grid title=t!("console-person-applications", "none") /> }.into_any();
+/// Puts first what the person should be able to open and cannot, now or soon, and last what is not meant for them.
+fn rank(application: &ApplicationAccess) -> u8 {
+    match &application.verdict {
+        verdict if !verdict.is_entitled() => 2,
+        verdict if verdict.is_allowed() && application.upcoming_level.is_none() => 1,
+        _ => 0,
     }
-    let note = count(subject);
-    let table = table(subject.person.applications.iter().collect());
-    (url_check(subject, checked), view! { <Panel title=t!("console-applications") note>{table}</Panel> }).into_any()
 }
 
-fn count(subject: &Subject) -> AnyView {
-    let applications = &subject.person.applications;
+pub fn tab(context: &PersonContext, checked: CheckedUrl) -> AnyView {
+    if context.person.applications.is_empty() {
+        return view! { <EmptyState icon=IconName::Grid title=t!("console-person-applications", "none") /> }.into_any();
+    }
+    let note = count(context);
+    let table = table(context.person.applications.iter().collect());
+    (url_check(context, checked), view! { <Panel title=t!("console-applications") note>{table}</Panel> }).into_any()
+}
+
+fn count(context: &PersonContext) -> AnyView {
+    let applications = &context.person.applications;
     let allowed = applications.iter().filter(|it| it.verdict.is_allowed()).count();
     t!("console-person-applications", allowed = allowed, total = applications.len()).into_any()
 }
 
-fn url_check(subject: &Subject, CheckedUrl { url, verdict }: CheckedUrl) -> AnyView {
-    let mut fields = subject.id_field();
+fn url_check(context: &PersonContext, CheckedUrl { url, verdict }: CheckedUrl) -> AnyView {
+    let mut fields = context.id_field();
     fields.push(("tab", "applications".to_owned()));
     let result = verdict.map(|verdict| {
         let tone = if verdict.is_allowed() { Tone::Positive } else { Tone::Warning };
-        let text = describe_verdict(&verdict, None).2;
+        let text = describe_verdict(&verdict, None).text;
         view! { <Banner tone>{text}</Banner> }
     });
     let label = t!("console-person-check-url");
@@ -68,7 +73,7 @@ fn url_check(subject: &Subject, CheckedUrl { url, verdict }: CheckedUrl) -> AnyV
         <form method="get" action=Page::AdminPerson.path() class="filters url-check" novalidate=true>
             <Hidden fields />
             <TextField name="url" label value=url hint maxlength=2000 inputmode="url" autocomplete="off">
-                <Submit label=t!("console-person-check-url", "button") kind=Kind::Outlined />
+                <Submit label=t!("console-check") kind=Kind::Outlined />
             </TextField>
         </form>
         {result}
@@ -78,22 +83,26 @@ fn url_check(subject: &Subject, CheckedUrl { url, verdict }: CheckedUrl) -> AnyV
 
 fn table(applications: Vec<&ApplicationAccess>) -> AnyView {
     let columns = vec![
-        Column::new(t!("console-person-applications", "name"), Place::FirstLine),
-        Column::new(t!("console-person-applications", "level"), Place::End),
-        Column::new(t!("console-person-applications", "access"), Place::SecondLine),
+        Column::new(t!("console-app"), Place::FirstLine),
+        Column::new(t!("console-required-level"), Place::End),
+        Column::new(t!("console-access"), Place::SecondLine),
     ];
     let rows = applications.into_iter().map(row).collect();
     view! { <div class="access-table"><Table columns rows /></div> }.into_any()
 }
 
 fn row(application: &ApplicationAccess) -> Vec<AnyView> {
-    let (tone, icon, text) = match application.upcoming_level {
-        Some(upcoming) if upcoming.needs_key() => {
-            (Tone::Warning, IconName::Clock, t!("console-person-needs", "passkey-from", day = time::day(upcoming.from)))
-        }
-        Some(upcoming) => {
-            (Tone::Warning, IconName::Clock, t!("console-person-needs", "factor-from", day = time::day(upcoming.from)))
-        }
+    let AccessStatus { tone, icon, text } = match application.upcoming_level {
+        Some(upcoming) if upcoming.needs_key() => AccessStatus {
+            tone: Tone::Warning,
+            icon: IconName::Clock,
+            text: t!("console-person-needs", "passkey-from", day = time::day(upcoming.from)),
+        },
+        Some(upcoming) => AccessStatus {
+            tone: Tone::Warning,
+            icon: IconName::Clock,
+            text: t!("console-person-needs", "factor-from", day = time::day(upcoming.from)),
+        },
         None => describe_verdict(&application.verdict, application.admitted_as.as_ref()),
     };
     let level = (application.verdict != AccessVerdict::Public).then(|| view! { <Level level=application.level /> });
@@ -102,34 +111,4 @@ fn row(application: &ApplicationAccess) -> Vec<AnyView> {
         level.into_any(),
         view! { <Status tone icon text /> }.into_any(),
     ]
-}
-
-/// Says why a person is allowed or refused.
-pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>) -> (Tone, IconName, String) {
-    let allowed = |text| (Tone::Positive, IconName::Check, text);
-    let refused = |text| (Tone::Neutral, IconName::Ban, text);
-    match verdict {
-        AccessVerdict::Public => allowed(t!("console-person-allowed", "public")),
-        AccessVerdict::Allowed { .. } => allowed(match admitted_as {
-            None => t!("console-person-allowed"),
-            Some(Member::Everyone) => t!("console-person-allowed", "everyone"),
-            Some(Member::Group(group)) => t!("console-person-allowed", "through", group = group.as_str()),
-            Some(Member::Listed(AllowListEntry::Address(_))) => t!("console-person-allowed", "address"),
-            Some(Member::Listed(AllowListEntry::Domain(domain))) => {
-                t!("console-person-allowed", "domain", domain = domain)
-            }
-        }),
-        AccessVerdict::NoRule => refused(t!("console-person-refused", "no-rule")),
-        AccessVerdict::Disabled => refused(t!("console-person-refused", "disabled")),
-        AccessVerdict::NotListed { groups } => refused(match groups.as_slice() {
-            [] => t!("console-person-refused"),
-            [group] => t!("console-person-refused", "group", group = group),
-            [first @ .., last] => t!("console-person-refused", "groups", groups = first.join(", "), last = last),
-        }),
-        AccessVerdict::LevelTooLow { level: 3, .. } => {
-            (Tone::Warning, IconName::Key, t!("console-person-needs", "passkey"))
-        }
-        AccessVerdict::LevelTooLow { .. } => (Tone::Warning, IconName::Smartphone, t!("console-person-needs")),
-        AccessVerdict::MailboxNotVerified => (Tone::Warning, IconName::Mail, t!("console-person-needs", "email")),
-    }
 }

@@ -1,9 +1,9 @@
 //! The page that asks before a change to a person, and says what it would do to them.
 
 use super::action::{ChangePerson, PersonAction};
-use super::subject::{Subject, factor_name, is_key, is_recovery_codes};
+use super::context::{PersonContext, Subpage, factor_name, is_key, is_recovery_codes};
 use crate::account::device_heading;
-use crate::admin::console::components::{Banner, Bullets, Confirmation};
+use crate::admin::console::components::{Banner, Bullets, Confirmation, names_in_sentence};
 use crate::admin::console::{Frame, load};
 use crate::admin::{AccountState, AdminRefusal, AdminService, FactorView, Result};
 use crate::ui::prelude::*;
@@ -20,10 +20,10 @@ pub fn routes() -> Routes {
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     let action = query("action").as_deref().and_then(PersonAction::parse);
     let action = action.ok_or_else(|| AdminRefusal::invalid("action"))?;
-    let subject = Subject::load_to_change(&admin, frame, action.permission()).await?;
-    Ok(match view(&subject, action, &query("item").unwrap_or_default()) {
-        Some(view) => subject.reply(view),
-        None => Reply::redirect_to(&subject.back()),
+    let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;
+    Ok(match view(&context, action, &query("item").unwrap_or_default()) {
+        Some(subpage) => subpage.into_reply(),
+        None => Reply::redirect_to(&context.back()),
     })
 }
 
@@ -35,30 +35,30 @@ struct Question {
 }
 
 /// Returns `None` if there is nothing to ask, for example because the factor is gone already.
-pub fn view(subject: &Subject, action: PersonAction, item: &str) -> Option<AnyView> {
+pub fn view(context: &PersonContext, action: PersonAction, item: &str) -> Option<Subpage> {
     let Question { title, warning, consequences } =
-        question(subject, action, item).filter(|_| action.is_offered(subject))?;
+        question(context, action, item).filter(|_| action.is_offered(context))?;
     let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
     let items = consequences.into_iter().flatten().collect();
-    let hidden = action.fields(subject, item);
+    let hidden = action.fields(context, item);
     let label = action.label();
     let kind = if action.is_destructive() { Kind::Danger } else { Kind::Filled };
-    let cancel = subject.back();
+    let cancel = context.back();
     let content = view! {
         <Confirmation action=ChangePerson::PATH hidden label kind cancel>{warning}<Bullets items /></Confirmation>
     };
-    Some(subject.subpage(title, content.into_any()))
+    Some(context.subpage(title, content.into_any()))
 }
 
-fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Question> {
-    let name = subject.name();
-    let account = subject.account();
-    let own = subject.person.is_operator.then(|| t!("console-person-own-account"));
+fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option<Question> {
+    let name = context.name();
+    let account = context.account();
+    let own = context.person.is_operator.then(|| t!("console-person-own-account"));
     let tokens = account.admin_tokens.len();
     let tokens = (tokens > 0).then(|| t!("console-person-loses-api-tokens", count = tokens));
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
     let (title, warning, consequences) = match action {
-        PersonAction::RemoveFactor => return Some(factor_removal(subject, subject.factor(item)?)),
+        PersonAction::RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
         PersonAction::ResetFactors => (
             t!("console-person-reset-factors", "question", name = name),
             Some(t!("console-person-locked-out", name = name)),
@@ -73,7 +73,7 @@ fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Quest
             ],
         ),
         PersonAction::SignOutDevice => {
-            let device = subject.person.devices.iter().find(|device| device.handle.to_string() == item)?;
+            let device = context.person.devices.iter().find(|device| device.handle.to_string() == item)?;
             let title = t!("console-person-sign-out", "question", name = name, device = device_heading(device));
             let applications = (!device.applications.is_empty())
                 .then(|| t!("console-person-sign-out", "applications", names = list(device.applications.clone())));
@@ -87,7 +87,7 @@ fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Quest
         PersonAction::RevokeInvitation => (
             t!("console-person-revoke-invitation", "question", name = name),
             None,
-            vec![Some(t!("console-person-revoke-invitation", "text")), lost_groups(subject)],
+            vec![Some(t!("console-person-revoke-invitation", "text")), lost_groups(context)],
         ),
         PersonAction::RevokeRole => (
             t!("console-person-revoke-role", "question", name = name),
@@ -100,7 +100,7 @@ fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Quest
                 _ => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
-            let consequences = vec![Some(access), lost_applications(subject), tokens, issued, kept];
+            let consequences = vec![Some(access), lost_applications(context), tokens, issued, kept];
             (t!("console-person-disable", "question", name = name), own, consequences)
         }
         PersonAction::Enable => {
@@ -113,9 +113,9 @@ fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Quest
         PersonAction::Delete => (
             t!("console-person-delete", "question", name = name),
             Some(t!("console-person-delete", "warning")),
-            vec![own, Some(t!("console-person-delete", "text")), lost_applications(subject), issued],
+            vec![own, Some(t!("console-person-delete", "text")), lost_applications(context), issued],
         ),
-        PersonAction::Unlock
+        PersonAction::Unblock
         | PersonAction::RemindOfFactor
         | PersonAction::RemindOfPasskey
         | PersonAction::ResendInvitation
@@ -124,11 +124,12 @@ fn question(subject: &Subject, action: PersonAction, item: &str) -> Option<Quest
     Some(Question { title, warning, consequences })
 }
 
-fn factor_removal(subject: &Subject, factor: &FactorView) -> Question {
-    let name = subject.name();
-    let others: Vec<_> = subject.second_factors().filter(|other| other.id != factor.id).collect();
-    let has_codes = |codes: &FactorView| codes.id != factor.id && !codes.suspended && codes.left > Some(0);
-    let keeps_codes = subject.account().factors.iter().any(has_codes);
+fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
+    let name = context.name();
+    let others: Vec<_> = context.second_factors().filter(|other| other.id != factor.id).collect();
+    let has_codes =
+        |codes: &FactorView| codes.id != factor.id && !codes.suspended && codes.left.is_some_and(|left| left > 0);
+    let keeps_codes = context.account().factors.iter().any(has_codes);
     let warning = if factor.suspended || !others.is_empty() {
         None
     } else if is_recovery_codes(factor) {
@@ -152,23 +153,19 @@ fn factor_removal(subject: &Subject, factor: &FactorView) -> Question {
     Question { title, warning, consequences }
 }
 
-fn lost_applications(subject: &Subject) -> Option<String> {
-    let allowed = subject.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
+fn lost_applications(context: &PersonContext) -> Option<String> {
+    let allowed = context.person.applications.iter().filter(|it| it.admitted_as.is_some() && it.verdict.is_allowed());
     let names: Vec<_> = allowed.map(|application| application.name.clone()).collect();
     (!names.is_empty()).then(|| t!("console-person-loses-applications", names = list(names)))
 }
 
-fn lost_groups(subject: &Subject) -> Option<String> {
-    let groups = &subject.account().groups;
+fn lost_groups(context: &PersonContext) -> Option<String> {
+    let groups = &context.account().groups;
     (!groups.is_empty())
         .then(|| t!("console-person-loses-groups", names = list(groups.iter().map(ToString::to_string))))
 }
 
 fn list(names: impl IntoIterator<Item = String>) -> String {
-    let mut names = names.into_iter();
-    let first = names.by_ref().take(MAX_NAMED).collect::<Vec<_>>().join(", ");
-    match names.count() {
-        0 => first,
-        count => t!("console-person-and-more", names = first, count = count),
-    }
+    let names: Vec<_> = names.into_iter().collect();
+    names_in_sentence(&names[..names.len().min(MAX_NAMED)], names.len())
 }

@@ -2,8 +2,8 @@
 
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
-use super::subject::{Subject, changed, name_of, summarize};
-use crate::admin::console::components::{Form, Panel};
+use super::context::{PersonContext, Subpage, changed, summarize};
+use crate::admin::console::components::FormPanel;
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
 use crate::admin::{AccountState, AdminService, Result};
@@ -21,48 +21,46 @@ pub fn routes() -> Routes {
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    let subject = Subject::load_to_change(&admin, frame, SupportAccounts).await?;
-    Ok(subject.reply(view(&subject)))
+    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    Ok(view(&context).into_reply())
 }
 
-pub fn view(subject: &Subject) -> AnyView {
-    let address = subject.may(ManageAccounts).then(|| address_form(subject));
-    subject.subpage(t!("console-person-edit"), (name_form(subject), address).into_any())
+pub fn view(context: &PersonContext) -> Subpage {
+    let address = context.may(ManageAccounts).then(|| address_form(context));
+    context.subpage(t!("console-person-edit"), (name_form(context), address).into_any())
 }
 
-fn name_form(subject: &Subject) -> AnyView {
+fn name_form(context: &PersonContext) -> AnyView {
     let name = field!(SetName.name);
-    let value = subject.entered(SetName::PATH, name, subject.account().display_name.as_deref().unwrap_or_default());
-    let refused = subject.is_refused(SetName::PATH);
-    let hidden = subject.id_field();
-    let cancel = subject.back();
+    let value =
+        context.frame.entered(SetName::PATH, name, context.account().display_name.as_deref().unwrap_or_default());
+    let refused = context.is_refused(SetName::PATH);
+    let hidden = context.id_field();
+    let cancel = context.back();
+    let label = t!("console-name");
     let hint = t!("console-person-set-name", "hint");
     view! {
-        <Panel is_narrow=true is_padded=true>
-            <Form action=SetName::PATH hidden label=t!("console-person-set-name") cancel>
-                <TextField name label=t!("console-name") value hint refused presence=Presence::Optional autocomplete="off" />
-            </Form>
-        </Panel>
+        <FormPanel action=SetName::PATH hidden label=t!("console-person-set-name") cancel>
+            <TextField name label value hint refused presence=Presence::Optional autocomplete="off" />
+        </FormPanel>
     }
     .into_any()
 }
 
-fn address_form(subject: &Subject) -> AnyView {
+fn address_form(context: &PersonContext) -> AnyView {
     let name = field!(SetAddress.address);
-    let value = subject.entered(SetAddress::PATH, name, "");
-    let refused = subject.is_refused(SetAddress::PATH);
-    let hidden = subject.id_field();
+    let value = context.frame.entered(SetAddress::PATH, name, "");
+    let refused = context.is_refused(SetAddress::PATH);
+    let hidden = context.id_field();
     let label = t!("console-person-set-address", "label");
-    let hint = match subject.account().state {
+    let hint = match context.account().state {
         AccountState::Invited => t!("console-person-set-address", "invited"),
-        _ => t!("console-person-set-address", "hint", name = subject.name()),
+        _ => t!("console-person-set-address", "hint", name = context.name()),
     };
     view! {
-        <Panel is_narrow=true is_padded=true>
-            <Form action=SetAddress::PATH hidden label=t!("console-person-set-address") kind=Kind::Danger>
-                <TextField name label value hint refused inputmode="email" autocomplete="off" />
-            </Form>
-        </Panel>
+        <FormPanel action=SetAddress::PATH hidden label=t!("console-person-set-address") kind=Kind::Danger>
+            <TextField name label value hint refused inputmode="email" autocomplete="off" />
+        </FormPanel>
     }
     .into_any()
 }
@@ -90,7 +88,7 @@ async fn set_address(id: Input, address: Input) -> UiResult {
     admin.require(ManageAccounts)?;
     let before = admin.account(&id.text()).await?;
     admin.set_address(&id.text(), &parse(address.text(), "address")?).await?;
-    let report = t!("console-person-set-address", "done", name = name_of(&before), address = address.text().trim());
+    let report = t!("console-person-set-address", "done", name = before.name(), address = address.text().trim());
     Ok(changed(&before, report))
 }
 

@@ -1,10 +1,10 @@
 //! Where a person is signed in, and what else acts in their name.
 
 use super::action::PersonAction;
-use super::subject::{Subject, in_one_line, quiet_link, section_link};
+use super::context::PersonContext;
 use crate::account::{device_heading, device_icon};
 use crate::admin::AdminTokenView;
-use crate::admin::console::components::{Item, Items, Panel};
+use crate::admin::console::components::{EmptyLine, Item, Items, Panel, in_one_line, quiet_link, section_link};
 use crate::i18n::SLOT;
 use crate::oidc::Device;
 use crate::ui::prelude::*;
@@ -12,12 +12,12 @@ use crate::ui::prelude::*;
 /// How many devices the overview lists.
 const MAX_IN_OVERVIEW: usize = 2;
 
-pub fn panel(subject: &Subject) -> AnyView {
-    list(subject, MAX_IN_OVERVIEW)
+pub fn panel(context: &PersonContext) -> AnyView {
+    list(context, MAX_IN_OVERVIEW)
 }
 
-pub fn tab(subject: &Subject) -> AnyView {
-    let account = subject.account();
+pub fn tab(context: &PersonContext) -> AnyView {
+    let account = context.account();
     let mut rows: Vec<_> = account.admin_tokens.iter().map(token_row).collect();
     if account.app_passwords > 0 {
         let title = t!("console-person-programs", "app-passwords", count = account.app_passwords).into_any();
@@ -25,17 +25,17 @@ pub fn tab(subject: &Subject) -> AnyView {
     }
     let programs =
         (!rows.is_empty()).then(|| view! { <Panel title=t!("console-person-programs")><Items>{rows}</Items></Panel> });
-    (list(subject, usize::MAX), programs).into_any()
+    (list(context, usize::MAX), programs).into_any()
 }
 
-fn list(subject: &Subject, limit: usize) -> AnyView {
+fn list(context: &PersonContext, limit: usize) -> AnyView {
     let title = t!("console-person-devices");
-    let devices = &subject.person.devices;
-    let end = PersonAction::EndSessions.link(subject).map(|link| quiet_link(link.label, link.href));
-    let all = (devices.len() > limit).then(|| section_link(t!("console-show-all"), &title, subject.tab_url("devices")));
-    let rows: Vec<_> = devices.iter().take(limit).map(|device| device_row(subject, device)).collect();
+    let devices = &context.person.devices;
+    let end = PersonAction::EndSessions.link(context).map(|link| quiet_link(link.label, link.href));
+    let all = (devices.len() > limit).then(|| section_link(t!("console-show-all"), &title, context.tab_url("devices")));
+    let rows: Vec<_> = devices.iter().take(limit).map(|device| device_row(context, device)).collect();
     let content = if rows.is_empty() {
-        view! { <p class="nothing">{t!("console-person-devices", "none")}</p> }.into_any()
+        view! { <EmptyLine text=t!("console-person-devices", "none") /> }.into_any()
     } else {
         view! { <Items>{rows}</Items> }.into_any()
     };
@@ -43,16 +43,16 @@ fn list(subject: &Subject, limit: usize) -> AnyView {
     view! { <Panel title actions>{content}</Panel> }.into_any()
 }
 
-fn device_row(subject: &Subject, device: &Device) -> AnyView {
+fn device_row(context: &PersonContext, device: &Device) -> AnyView {
     let name = device_heading(device);
-    let sign_out = PersonAction::SignOutDevice.is_offered(subject).then(|| {
+    let sign_out = PersonAction::SignOutDevice.is_offered(context).then(|| {
         let label = PersonAction::SignOutDevice.label();
-        let described = format!("{label}: {name}, {}", device.network);
-        let href = PersonAction::SignOutDevice.confirmation_url(subject, &device.handle.to_string());
+        let described = t!("console-action-on", action = label.as_str(), name = format!("{name}, {}", device.network));
+        let href = PersonAction::SignOutDevice.confirmation_url(context, &device.handle.to_string());
         view! { <ButtonLink label href described kind=Kind::Outlined /> }
     });
     let applications = (!device.applications.is_empty()).then(|| device.applications.join(", ").into_any());
-    let time = view! { <RelativeTime at=device.last_used_at now=subject.frame.now /> };
+    let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
     let active = embed(&t!("account-last-active", time = SLOT), time);
     let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]));
     view! { <Item icon=device_icon(device) title=name.into_any() facts>{sign_out}</Item> }.into_any()

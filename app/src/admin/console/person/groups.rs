@@ -3,39 +3,41 @@
 use postern_core::model::GroupName;
 use postern_core::model::Permission::ManageAccounts;
 
-use super::subject::{Subject, changed, name_of};
-use crate::admin::console::components::{Form, GroupPicker, Panel};
+use super::context::{PersonContext, Subpage, changed, summarize};
+use crate::admin::console::components::{FormPanel, GroupPicker};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, GroupView, Result};
+use crate::ui::flash::MAX_ECHOED_VALUES;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonGroups;
 
 pub fn routes() -> Routes {
-    Routes::new().page(PAGE, || load(PAGE, load_page)).form::<SetGroups>(PAGE, &[field!(SetGroups.id)])
+    Routes::new()
+        .page(PAGE, || load(PAGE, load_page))
+        .form::<SetGroups>(PAGE, &[field!(SetGroups.id), field!(SetGroups.group), field!(SetGroups.shown)])
+        .with_summary(summarize_groups)
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    let subject = Subject::load_to_change(&admin, frame, ManageAccounts).await?;
+    let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
     let groups = admin.groups().await?;
-    Ok(subject.reply(view(&subject, groups)))
+    Ok(view(&context, groups).into_reply())
 }
 
-pub fn view(subject: &Subject, groups: Vec<GroupView>) -> AnyView {
-    let chosen: Vec<_> = subject.account().groups.iter().map(ToString::to_string).collect();
-    let mut hidden = subject.id_field();
+pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
+    let chosen: Vec<_> = context.account().groups.iter().map(ToString::to_string).collect();
+    let mut hidden = context.id_field();
     hidden.extend(chosen.iter().map(|name| (field!(SetGroups.shown), name.clone())));
-    let cancel = subject.back();
+    let cancel = context.back();
     let hint = t!("console-person-set-groups", "hint");
     let content = view! {
-        <Panel is_narrow=true is_padded=true>
-            <Form action=SetGroups::PATH hidden label=t!("console-save") cancel>
-                <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen />
-            </Form>
-        </Panel>
+        <FormPanel action=SetGroups::PATH hidden label=t!("console-save") cancel>
+            <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen />
+        </FormPanel>
     };
-    subject.subpage(t!("console-person-set-groups"), content.into_any())
+    context.subpage(t!("console-person-set-groups"), content.into_any())
 }
 
 /// `shown` are the groups that were checked when the page was loaded. Only the difference is applied, so that what
@@ -52,8 +54,7 @@ async fn set_groups(
     let join = difference(&group, &shown)?;
     let leave = difference(&shown, &group)?;
     admin.change_groups(&id.text(), &join, &leave).await?;
-    let name = name_of(&account);
-    let list = |groups: &[GroupName]| groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(", ");
+    let name = account.name();
     let report = match (join.is_empty(), leave.is_empty()) {
         (true, true) => t!("console-person-set-groups", "unchanged", name = name),
         (false, true) => t!("console-person-set-groups", "joined", name = name, joined = list(&join)),
@@ -65,6 +66,28 @@ async fn set_groups(
     Ok(changed(&account, report))
 }
 
+async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
+    // With the id, these may be all the values that were kept, and then the difference would be wrong.
+    if 1 + form.group.len() + form.shown.len() >= MAX_ECHOED_VALUES {
+        return Err(AdminRefusal::TooMany.into());
+    }
+    let (mut summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
+    let join = difference(&form.group, &form.shown)?;
+    let leave = difference(&form.shown, &form.group)?;
+    if !join.is_empty() {
+        summary = summary.detail(t!("console-person-set-groups", "join"), list(&join));
+    }
+    if !leave.is_empty() {
+        summary = summary.detail(t!("console-person-set-groups", "leave"), list(&leave));
+    }
+    Ok(summary)
+}
+
+/// Returns the groups that are not among `others`.
 fn difference(names: &[String], others: &[String]) -> Result<Vec<GroupName>, AdminRefusal> {
     names.iter().filter(|name| !others.contains(name)).map(|name| parse(name, "group")).collect()
+}
+
+fn list(groups: &[GroupName]) -> String {
+    groups.iter().map(GroupName::as_str).collect::<Vec<_>>().join(", ")
 }

@@ -4,36 +4,36 @@ use postern_core::factor::{hotp, totp};
 use postern_core::model::Permission::SupportAccounts;
 
 use super::action::PersonAction;
-use super::subject::{Subject, factor_name, in_one_line, is_key, is_recovery_codes, quiet_link};
-use crate::admin::console::components::{Item, Items, Panel, When, url};
+use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
+use crate::admin::console::components::{EmptyLine, Item, Items, Panel, TimeOrNever, in_one_line, quiet_link, url};
 use crate::admin::{AccountState, FactorView};
 use crate::i18n::SLOT;
 use crate::ui::prelude::*;
 
-pub fn panel(subject: &Subject) -> AnyView {
-    let account = subject.account();
-    let actions = (subject.may(SupportAccounts) && account.state != AccountState::Disabled).then(|| {
+pub fn panel(context: &PersonContext) -> AnyView {
+    let account = context.account();
+    let actions = (context.may(SupportAccounts) && account.state != AccountState::Disabled).then(|| {
         quiet_link(t!("console-person-assign-token"), url(Page::AdminAssignToken, &[("person", &account.id)]))
     });
-    let mut rows: Vec<_> = account.factors.iter().map(|factor| factor_row(subject, factor)).collect();
+    let mut rows: Vec<_> = account.factors.iter().map(|factor| factor_row(context, factor)).collect();
     rows.extend(account.unconfirmed_tokens.iter().map(|serial| token_row(serial)));
     let content = if rows.is_empty() {
-        view! { <p class="nothing">{t!("console-person-methods", "none")}</p> }.into_any()
+        view! { <EmptyLine text=t!("console-person-methods", "none") /> }.into_any()
     } else {
         view! { <Items>{rows}</Items> }.into_any()
     };
     view! { <Panel title=t!("console-person-methods") actions=actions.into_any()>{content}</Panel> }.into_any()
 }
 
-fn factor_row(subject: &Subject, factor: &FactorView) -> AnyView {
+fn factor_row(context: &PersonContext, factor: &FactorView) -> AnyView {
     let name = factor_name(factor);
-    let remove = PersonAction::RemoveFactor.is_offered(subject).then(|| {
+    let remove = PersonAction::RemoveFactor.is_offered(context).then(|| {
         let label = PersonAction::RemoveFactor.label();
-        let described = format!("{label}: {name}");
-        let href = PersonAction::RemoveFactor.confirmation_url(subject, &factor.id);
+        let described = t!("console-action-on", action = label.as_str(), name = name.as_str());
+        let href = PersonAction::RemoveFactor.confirmation_url(context, &factor.id);
         view! { <ButtonLink label href described kind=Kind::Outlined /> }
     });
-    let is_role_key = subject.account().role.is_some() && is_key(factor);
+    let is_role_key = context.account().role.is_some() && is_key(factor);
     let badges = [
         factor.suspended.then(|| (t!("console-person-factor", "suspended"), Tone::Negative)),
         factor.needs_approval.then(|| (t!("console-person-factor", "not-approved"), Tone::Warning)),
@@ -43,17 +43,17 @@ fn factor_row(subject: &Subject, factor: &FactorView) -> AnyView {
     ];
     let badges = badges.into_iter().flatten().map(|(text, tone)| view! { " "<Badge text tone /> }).collect_view();
     let title = view! { <bdi>{name}</bdi>{badges} }.into_any();
-    let icon = icon(subject, factor);
-    let facts = facts(subject, factor);
+    let icon = icon(context, factor);
+    let facts = facts(context, factor);
     view! { <Item icon title facts>{remove}</Item> }.into_any()
 }
 
-fn icon(subject: &Subject, factor: &FactorView) -> IconName {
+fn icon(context: &PersonContext, factor: &FactorView) -> IconName {
     if is_key(factor) {
         IconName::Key
     } else if is_recovery_codes(factor) {
         IconName::FileText
-    } else if factor.kind == hotp::KIND.as_str() || subject.person.token_factors.contains(&factor.id) {
+    } else if factor.kind == hotp::KIND.as_str() || context.person.token_factors.contains(&factor.id) {
         IconName::Token
     } else if factor.kind == totp::KIND.as_str() {
         IconName::Smartphone
@@ -62,16 +62,16 @@ fn icon(subject: &Subject, factor: &FactorView) -> IconName {
     }
 }
 
-fn facts(subject: &Subject, factor: &FactorView) -> AnyView {
+fn facts(context: &PersonContext, factor: &FactorView) -> AnyView {
     if let Some(count) = factor.left {
         return t!("console-person-recovery-codes", "left", count = count).into_any();
     }
-    let now = subject.frame.now;
+    let now = context.frame.now;
     let provider = factor.provider.as_ref().map(|name| t!("console-person-factor", "provider", provider = name));
     let added =
         factor.added_at.parse().ok().map(|at| embed(&t!("console-person-factor", time = SLOT), view! { <Day at /> }));
     let used = match factor.last_used_at.clone() {
-        Some(at) => embed(&t!("account-used", time = SLOT), view! { <When at now /> }),
+        Some(at) => embed(&t!("account-used", time = SLOT), view! { <TimeOrNever at now /> }),
         None => t!("account-not-used").into_any(),
     };
     in_one_line(provider.map(IntoAny::into_any).into_iter().chain(added).chain([used]))

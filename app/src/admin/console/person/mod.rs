@@ -2,18 +2,20 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `subject` | the person as all of these pages get them, and who may change them |
+//! | `context` | the person as all of these pages get them, and who may change them |
 //! | `page`, `status`, `methods`, `applications`, `devices`, `activity` | the page and its tabs |
 //! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
-//! | `details`, `groups`, `role` | the changes that do |
+//! | `details`, `groups`, `role`, `key` | the changes that do |
 
 mod action;
 mod activity;
 mod applications;
 mod confirm;
+mod context;
 mod details;
 mod devices;
 mod groups;
+mod key;
 mod methods;
 mod page;
 mod recovery;
@@ -21,9 +23,7 @@ mod role;
 #[cfg(test)]
 mod samples;
 mod status;
-mod subject;
 
-pub(super) use applications::describe_verdict;
 #[cfg(test)]
 pub(super) use samples::samples;
 
@@ -38,5 +38,6 @@ pub fn routes() -> Routes {
         details::routes(),
         groups::routes(),
         role::routes(),
+        key::routes(),
     ])
 }

@@ -1,8 +1,9 @@
 //! Helps somebody who has lost a device: removes what was on it, and issues a recovery link.
 
 use postern_core::model::Permission::SupportAccounts;
+use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 
-use super::subject::{Subject, factor_name, summarize};
+use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::admin::console::components::{Banner, Checkbox, Confirmation, CopyValue, Panel};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
@@ -18,24 +19,24 @@ pub fn routes() -> Routes {
         .with_summary(summarize_recovery)
 }
 
-pub fn is_offered(subject: &Subject) -> bool {
-    let person = &subject.person;
+pub fn is_offered(context: &PersonContext) -> bool {
+    let person = &context.person;
     let can_be_locked_out = person.account.state == AccountState::Active && person.requires_second_factor;
-    can_be_locked_out && !person.is_operator && subject.may(SupportAccounts)
+    can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
 }
 
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    let subject = Subject::load_to_change(&admin, frame, SupportAccounts).await?;
-    if is_offered(&subject) {
-        return Ok(subject.reply(view(&subject)));
+    let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
+    if is_offered(&context) {
+        return Ok(view(&context).into_reply());
     }
     // If the form was refused for the same reason, the person's page says so.
-    Ok(Reply::flash(subject.frame.flash.clone(), Page::AdminPerson).for_id(&subject.account().id))
+    Ok(Reply::flash(context.frame.flash.clone(), Page::AdminPerson).for_id(&context.account().id))
 }
 
-pub fn view(subject: &Subject) -> AnyView {
-    let name = subject.name();
-    let factors = subject.account().factors.iter();
+pub fn view(context: &PersonContext) -> Subpage {
+    let name = context.name();
+    let factors = context.account().factors.iter();
     let choices: Vec<_> = factors
         .map(|it| view! { <Checkbox name=field!(Recover.lost) value=it.id.clone() label=factor_name(it) /> })
         .collect();
@@ -48,8 +49,8 @@ pub fn view(subject: &Subject) -> AnyView {
             </fieldset>
         }
     });
-    let hidden = subject.id_field();
-    let cancel = subject.back();
+    let hidden = context.id_field();
+    let cancel = context.back();
     let text = t!("console-person-recovery", "text", name = name);
     let content = view! {
         <Confirmation action=Recover::PATH hidden label=t!("console-person-recovery") kind=Kind::Filled cancel>
@@ -58,7 +59,7 @@ pub fn view(subject: &Subject) -> AnyView {
             {lost}
         </Confirmation>
     };
-    subject.subpage(t!("console-person-recovery", "question", name = name), content.into_any())
+    context.subpage(t!("console-person-recovery", "question", name = name), content.into_any())
 }
 
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
@@ -66,10 +67,11 @@ async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
     let admin = authorize().await?;
     admin.require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
-    let subject = Subject { frame: Frame::load(&admin, PAGE).await?, person: admin.person(&id.text(), None).await? };
+    let context =
+        PersonContext { frame: Frame::load(&admin, PAGE).await?, person: admin.person(&id.text(), None).await? };
     let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
     let link = admin.recover(&id.text(), &ids).await?;
-    Ok(subject.reply(link_view(&subject, link.url.expose().clone(), &lost)))
+    Ok(link_view(&context, link.url.expose().clone(), &lost).into_reply())
 }
 
 async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
@@ -78,21 +80,28 @@ async fn summarize_recovery(form: Recover) -> UiResult<ActionSummary> {
     Ok(summary.detail(t!("console-person-recovery", "lost"), lost.join(", ")))
 }
 
-/// Shows a new link. `subject` is from before the factors with the ids `removed` were removed.
-pub fn link_view(subject: &Subject, link: String, removed: &[String]) -> AnyView {
-    let name = subject.name();
-    let removed: Vec<_> = removed.iter().filter_map(|id| subject.factor(id)).map(factor_name).collect();
+/// Shows a new link. `context` is from before the factors with the ids `removed` were removed.
+pub fn link_view(context: &PersonContext, link: String, removed: &[String]) -> Subpage {
+    let name = context.name();
+    let removed: Vec<_> = removed.iter().filter_map(|id| context.factor(id)).map(factor_name).collect();
+    let factors = &context.account().factors;
+    let warning = (removed.is_empty() && !factors.is_empty()).then(|| {
+        let methods: Vec<_> = factors.iter().map(factor_name).collect();
+        let text = t!("console-person-recovery-link", "kept", methods = methods.join(", "));
+        view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any()
+    });
     let removed = (!removed.is_empty())
         .then(|| view! { <p>{t!("console-person-recovery-link", "removed", methods = removed.join(", "))}</p> });
-    let label = t!("console-person-recovery-link", "back", name = name);
-    let href = subject.back();
+    let label = t!("console-back-to", name = name);
+    let href = context.back();
     let content = view! {
         <Panel is_narrow=true is_padded=true>
-            <p>{t!("console-person-recovery-link", "text")}</p>
+            <p>{t!("console-person-recovery-link", "text", hours = RECOVERY_LINK_LIFETIME.as_secs() / 3600)}</p>
             <CopyValue id="secret" label=t!("console-person-recovery-link") value=link />
             {removed}
+            {warning}
             <div class="actions"><ButtonLink label href /></div>
         </Panel>
     };
-    subject.subpage(t!("console-person-recovery-link", "title", name = name), content.into_any())
+    context.subpage(t!("console-person-recovery-link", "title", name = name), content.into_any())
 }

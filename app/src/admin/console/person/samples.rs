@@ -5,9 +5,9 @@ use postern_core::model::{BrowserName, EmailAddress, Event, EventKind, EventSour
 
 use super::action::PersonAction;
 use super::applications::CheckedUrl;
+use super::context::PersonContext;
 use super::page::{self, Tab};
-use super::subject::Subject;
-use super::{confirm, details, groups, recovery, role};
+use super::{confirm, details, groups, key, recovery, role};
 use crate::admin::console::Frame;
 use crate::admin::diagnosis::Findings;
 use crate::admin::person::Person;
@@ -19,18 +19,20 @@ use crate::ui::samples::{Samples, at};
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let catalog = crate::factors::built_in(1);
-    let mut add = |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&Subject) -> AnyView| {
-        samples
-            .add(format!("admin-person{name}"), page, || view(&Subject { frame: frame(page, role), person: person() }));
-    };
-    let overview = |subject: &Subject| page::view(subject, Tab::Overview, &catalog);
+    let mut add =
+        |name: &str, page: Page, role: Role, person: fn() -> Person, view: &dyn Fn(&PersonContext) -> AnyView| {
+            samples.add(format!("admin-person{name}"), page, || {
+                view(&PersonContext { frame: frame(page, role), person: person() })
+            });
+        };
+    let overview = |context: &PersonContext| page::view(context, Tab::Overview, &catalog);
     add("", Page::AdminPerson, Role::Administrator, bruno, &overview);
     add("-read-only", Page::AdminPerson, Role::Auditor, bruno, &overview);
     add("-locked", Page::AdminPerson, Role::Administrator, locked_operator, &overview);
     add("-invited", Page::AdminPerson, Role::Administrator, invited, &overview);
-    add("-applications", Page::AdminPerson, Role::HelpDesk, bruno, &|subject| {
+    add("-applications", Page::AdminPerson, Role::HelpDesk, bruno, &|context| {
         let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
-        page::view(subject, Tab::Applications(checked), &catalog)
+        page::view(context, Tab::Applications(checked), &catalog)
     });
     add("-devices", Page::AdminPerson, Role::Administrator, locked_operator, &|it| {
         page::view(it, Tab::Devices, &catalog)
@@ -39,16 +41,18 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     for (name, action, item) in
         [("-remove-factor", PersonAction::RemoveFactor, "app"), ("-disable", PersonAction::Disable, "")]
     {
-        add(name, Page::AdminPersonConfirm, Role::HelpDesk, bruno, &|it| confirm::view(it, action, item).expect(name));
+        add(name, Page::AdminPersonConfirm, Role::HelpDesk, bruno, &|it| {
+            confirm::view(it, action, item).expect(name).view
+        });
     }
-    add("-recovery", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &recovery::view);
-    add("-recovery-link", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &|subject| {
-        recovery::link_view(subject, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()])
+    add("-recovery", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &|it| recovery::view(it).view);
+    add("-recovery-link", Page::AdminPersonRecovery, Role::HelpDesk, bruno, &|context| {
+        recovery::link_view(context, "http://localhost:3000/recover?ticket=AAAA".into(), &["app".into()]).view
     });
-    add("-details", Page::AdminPersonDetails, Role::Administrator, bruno, &details::view);
-    add("-groups", Page::AdminPersonGroups, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups));
-    add("-role", Page::AdminPersonRole, Role::Administrator, locked_operator, &role::role_view);
-    add("-key", Page::AdminPersonKey, Role::Administrator, locked_operator, &role::key_view);
+    add("-details", Page::AdminPersonDetails, Role::Administrator, bruno, &|it| details::view(it).view);
+    add("-groups", Page::AdminPersonGroups, Role::Administrator, bruno, &|it| groups::view(it, bruno().groups).view);
+    add("-role", Page::AdminPersonRole, Role::Administrator, locked_operator, &|it| role::view(it).view);
+    add("-key", Page::AdminPersonKey, Role::Administrator, locked_operator, &|it| key::view(it).view);
 }
 
 fn factor(id: &str, kind: &str, name: &str) -> FactorView {

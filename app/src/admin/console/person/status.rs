@@ -2,21 +2,22 @@
 
 use postern_core::model::Permission::ManageAccounts;
 use postern_core::model::SendLimit;
+use postern_core::rules::limits;
 
 use super::action::PersonAction;
-use super::role::offers_approval;
-use super::subject::{Subject, factor_name, quiet_link};
-use crate::admin::console::components::{Banner, Bullets};
+use super::context::{PersonContext, factor_name};
+use super::key::offers_approval;
+use crate::admin::console::components::{Banner, Bullets, quiet_link};
 use crate::admin::{Reason, SignInMethod};
 use crate::i18n::time;
 use crate::ui::prelude::*;
 
-pub fn banner(subject: &Subject) -> AnyView {
-    let name = subject.name();
-    let findings = &subject.person.sign_in;
+pub fn banner(context: &PersonContext) -> AnyView {
+    let name = context.name();
+    let findings = &context.person.sign_in;
     let mut reasons: Vec<_> = findings.reasons.iter().collect();
     reasons.sort_by_key(|reason| !is_obstacle(reason));
-    let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, subject)).collect();
+    let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, context)).collect();
     items.dedup();
     let (tone, headline, text) = match findings.methods.first() {
         None => (Tone::Negative, t!("console-person-cannot-sign-in", name = name), None),
@@ -26,13 +27,13 @@ pub fn banner(subject: &Subject) -> AnyView {
             (Tone::Warning, t!("console-person-may-have-trouble", name = name), None)
         }
         Some(best) => {
-            let (tone, text) = describe_method(*best, subject);
-            let is_limited = subject.has_reason(|reason| !matches!(reason, Reason::Invited { .. }));
+            let (tone, text) = describe_method(*best, context);
+            let is_limited = context.has_reason(|reason| !matches!(reason, Reason::Invited { .. }));
             (if is_limited { Tone::Warning } else { tone }, t!("console-person-can-sign-in", name = name), text)
         }
     };
     let text = text.or_else(|| if items.len() == 1 { items.pop() } else { None });
-    let action = remedy(subject).into_any();
+    let action = remedy(context).into_any();
     view! {
         <div class="sign-in-status">
             <Banner tone action><p><strong>{headline}</strong>" "{text}</p><Bullets items /></Banner>
@@ -56,11 +57,11 @@ const fn is_obstacle(reason: &Reason) -> bool {
     )
 }
 
-fn describe_method(best: SignInMethod, subject: &Subject) -> (Tone, Option<String>) {
+fn describe_method(best: SignInMethod, context: &PersonContext) -> (Tone, Option<String>) {
     let (tone, text) = match best {
         SignInMethod::Invitation => return (Tone::Neutral, None),
         SignInMethod::Passkey => (Tone::Positive, t!("console-person-can-sign-in", "passkey")),
-        SignInMethod::SecondFactor if subject.has_key() => (Tone::Positive, t!("console-person-can-sign-in", "key")),
+        SignInMethod::SecondFactor if context.has_key() => (Tone::Positive, t!("console-person-can-sign-in", "key")),
         SignInMethod::SecondFactor => (Tone::Positive, t!("console-person-can-sign-in", "second-factor")),
         SignInMethod::EmailCode => (Tone::Warning, t!("console-person-can-sign-in", "email")),
         SignInMethod::RecoveryCode => (Tone::Warning, t!("console-person-can-sign-in", "recovery-code")),
@@ -83,24 +84,24 @@ fn method_name(method: SignInMethod) -> String {
 }
 
 /// Returns the one action that helps most, unless the page's header has it.
-fn remedy(subject: &Subject) -> Option<AnyView> {
-    let is_mail_down = subject.has_reason(|reason| matches!(reason, Reason::MailServerDown { .. }));
-    let is_rejected = subject.has_reason(|reason| matches!(reason, Reason::EmailRejected { .. }));
-    let new_address = || quiet_link(t!("console-person-set-address"), subject.url(Page::AdminPersonDetails));
-    let approval = || quiet_link(t!("console-person-approve-key"), subject.url(Page::AdminPersonKey));
-    PersonAction::Unlock
-        .button(subject, Kind::Quiet)
-        .or_else(|| is_mail_down.then(|| quiet_link(t!("console-person-check-mail"), Page::AdminSettings.to_string())))
-        .or_else(|| (is_rejected && subject.may(ManageAccounts)).then(new_address))
-        .or_else(|| offers_approval(subject).then(approval))
-        .or_else(|| PersonAction::RemindOfFactor.button(subject, Kind::Quiet))
-        .or_else(|| PersonAction::RemindOfPasskey.button(subject, Kind::Quiet))
+fn remedy(context: &PersonContext) -> Option<AnyView> {
+    let is_mail_down = context.has_reason(|reason| matches!(reason, Reason::MailServerDown { .. }));
+    let is_rejected = context.has_reason(|reason| matches!(reason, Reason::EmailRejected { .. }));
+    let new_address = || quiet_link(t!("console-person-set-address"), context.url(Page::AdminPersonDetails));
+    let approval = || quiet_link(t!("console-person-approve-key"), context.url(Page::AdminPersonKey));
+    PersonAction::Unblock
+        .button(context, Kind::Quiet)
+        .or_else(|| is_mail_down.then(|| quiet_link(t!("console-check-mail-server"), Page::AdminSettings.to_string())))
+        .or_else(|| (is_rejected && context.may(ManageAccounts)).then(new_address))
+        .or_else(|| offers_approval(context).then(approval))
+        .or_else(|| PersonAction::RemindOfFactor.button(context, Kind::Quiet))
+        .or_else(|| PersonAction::RemindOfPasskey.button(context, Kind::Quiet))
 }
 
-fn describe(reason: &Reason, subject: &Subject) -> String {
+fn describe(reason: &Reason, context: &PersonContext) -> String {
     let at = |until: &str| until.parse().map(time::full).unwrap_or_default();
     let names = |kind: &str| {
-        let factors = subject.account().factors.iter().filter(|factor| factor.kind == kind && !factor.suspended);
+        let factors = context.account().factors.iter().filter(|factor| factor.kind == kind && !factor.suspended);
         factors.map(factor_name).collect::<Vec<_>>().join(", ")
     };
     match reason {
@@ -112,7 +113,9 @@ fn describe(reason: &Reason, subject: &Subject) -> String {
         Reason::InvitationExpired => t!("console-reason-invitation-expired"),
         Reason::InvitationRevoked => t!("console-reason-invitation-revoked"),
         Reason::FactorWaits { factor, until } => t!("console-reason-waits", method = names(factor), time = at(until)),
-        Reason::FactorBlocked { factor } => t!("console-reason-locked", method = names(factor)),
+        Reason::FactorBlocked { factor } => {
+            t!("console-reason-locked", method = names(factor), count = limits::FACTOR.blocked_at)
+        }
         Reason::RecoveryLinkNeeded => t!("console-reason-recovery-link-needed"),
         Reason::RecoveryLinkIssued { until } => t!("console-reason-recovery-link-issued", time = at(until)),
         Reason::FactorsSuspended => t!("console-reason-suspended"),

@@ -104,8 +104,8 @@ impl Model {
         let rename = (SET_NAME, ("name", &*name));
         let attacks = [
             ("/forms/admin/person/recover", ("lost", "")),
-            (CHANGE_PERSON, ("operation", "reset-factors")),
-            (CHANGE_PERSON, ("operation", "disable")),
+            (CHANGE_PERSON, ("action", "reset-factors")),
+            (CHANGE_PERSON, ("action", "disable")),
             rename,
         ];
         let (path, field) = if self.role_keys.is_some() { *index.get(&attacks) } else { rename };
@@ -141,7 +141,7 @@ impl Model {
         let link = invitation_token(&self.app).await;
         let id = admin.account(&address).await.done().id;
         let rename = (INVITE, [("address", &*address), ("name", "The director")]);
-        let revoke = ("/forms/admin/people/change", [("action", "revoke"), ("person", &*id)]);
+        let revoke = ("/forms/admin/people/change", [("action", "revoke-invitation"), ("person", &*id)]);
         let (path, fields) = *index.get(&[rename, revoke]);
         self.post_as_help_desk(browser, path, &fields).await;
         let invitations = admin.invitations(None).await.done().items;

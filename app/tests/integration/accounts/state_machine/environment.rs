@@ -17,14 +17,14 @@ impl Model {
         let at = self.choose_credential(Actor::Owner, index)?;
         let Device::Key(key) = &self.credentials[at].device else { return None };
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
-        let before = self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons;
+        let before = self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons;
         let stranger = self.app.visitor().await;
         let answer = stranger.passkey_assertion(&mut forged, |_| {}).await;
         for _ in 0..6 {
             assert!(matches!(stranger.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
         }
         assert_eq!(
-            self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons,
+            self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons,
             before,
             "G5: a factor is locked"
         );

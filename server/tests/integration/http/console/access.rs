@@ -2,7 +2,8 @@
 
 use postern_app::admin::GroupFields;
 use postern_app::applications::ApplicationFields;
-use postern_core::model::Role;
+use postern_app::users::Invitee;
+use postern_core::model::{Language, Role};
 use postern_core::testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
@@ -154,7 +155,7 @@ async fn announced_level_survives_other_changes_until_it_is_cancelled() {
     assert_says(&console.save(&review, &[("date", "2099-04-01")]).await, "from 1 April 2099");
 
     let review = console.follow(".banner a[href*='cancel-level']").await;
-    assert_says(&console.save(&review, &[]).await, "has been cancelled");
+    assert_says(&console.save(&review, &[]).await, "was cancelled");
     let settings = console.settings().await;
     assert_eq!((&settings["level"], &settings["level_from"]), (&json!(1), &Value::Null));
 }
@@ -204,7 +205,7 @@ async fn path_rules_are_added_before_wider_ones_and_can_be_moved_and_removed() {
         let review = console.review(&form, &inputs).await;
         let warns = review.text().contains("open https://notes.example.org/public without signing in");
         assert_eq!(warns, inputs[1].1 == "anyone");
-        assert_says(&console.save(&review, &[]).await, "The rule has been saved.");
+        assert_says(&console.save(&review, &[]).await, "The rule was saved.");
     }
     assert_eq!(console.paths().await, ["/admin/help", "/admin", "/public"]);
 
@@ -221,7 +222,7 @@ async fn path_rules_are_added_before_wider_ones_and_can_be_moved_and_removed() {
     let review = console.browser.open(&remove.expect("a link")).await;
     review.page(200, "Remove the rule for /admin?");
     assert!(review.text().contains("People who gain access"));
-    assert_says(&console.save(&review, &[]).await, "The rule has been removed.");
+    assert_says(&console.save(&review, &[]).await, "The rule was removed.");
     assert_eq!(console.paths().await, ["/public", "/admin/help"]);
 }
 
@@ -235,7 +236,7 @@ async fn missing_or_contradictory_field_is_refused_and_the_form_keeps_its_values
         (&[("path", "/admin"), ("admits", "anyone"), ("level", "3")], "contradict"),
         (&[("path", "/admin"), ("admits", "application"), ("group", "it")], "contradict"),
         (&[("path", "/admin"), ("admits", "")], "contradict"),
-        (&[("path", "/admin"), ("level", "")], "level"),
+        (&[("path", "/admin"), ("level", "")], "“Level”"),
         (&[("path", "/admin"), ("group", "staf")], "no group staf"),
         (&[("path", "/"), ("admits", "anyone")], "A rule for /"),
     ];
@@ -250,7 +251,7 @@ async fn missing_or_contradictory_field_is_refused_and_the_form_keeps_its_values
         assert_eq!((page.status, page.has_form(SAVE)), (400, false), "{input:?}");
     }
     let review = console.review_overview(&[("group", "")]).await;
-    assert_eq!(review.texts(".banner"), ["Nobody is admitted."]);
+    assert_eq!(review.texts(".banner"), ["Nobody is allowed."]);
 }
 
 #[tokio::test]
@@ -288,7 +289,7 @@ async fn other_roles_see_the_rules_but_cannot_change_them() {
     for role in [Role::HelpDesk, Role::Auditor] {
         let mut console = Console::with_role(role).await;
         let page = console.overview().await;
-        assert!(page.text().contains("2 active people are admitted."));
+        assert!(page.text().contains("2 active people are allowed."));
         assert!(!page.body.contains(REVIEW) && !page.body.contains("/admin/applications/rule"));
         let before = console.settings().await;
         let version = fields(before.clone()).version();
@@ -327,4 +328,31 @@ async fn review_is_shown_again_if_its_group_name_has_passed_to_another_group() {
 
     console.save(&review, &[]).await;
     assert_eq!(console.settings().await["who"], json!(["group:it"]));
+}
+
+#[tokio::test]
+async fn overview_and_review_say_how_many_invited_people_are_not_counted() {
+    const NOTE: &str = "1 invited person is not counted";
+    let mut console = Console::open().await;
+    assert!(!console.overview().await.text().contains("not counted"));
+    let ida = Invitee::new("ida@example.org".parse().expect("an address"), Language::English);
+    console.app.services().admin.invite(ida).await.expect("an invitation");
+    // Grace has to add a passkey in the first case, and no active person has to in the second.
+    for who in [json!(["everyone"]), json!([ADA, "ida@example.org"])] {
+        console.change(json!({ "who": who })).await;
+        let overview = console.overview().await;
+        assert!(overview.text().contains(NOTE), "{}", overview.text());
+        let review = console.review(&overview, &[("level", "3")]).await;
+        assert_eq!(review.text().matches(NOTE).count(), 1, "{}", review.text());
+    }
+}
+
+#[tokio::test]
+async fn links_to_path_rules_are_outside_the_form_whose_choices_they_would_discard() {
+    let mut console = Console::open().await;
+    console.change(json!({ "paths": [{ "path": "/admin", "level": 3 }] })).await;
+    let page = console.overview().await;
+    let links = "a[href^='/admin/applications/rule']";
+    assert_eq!(page.attributes(links, "href").len(), 2);
+    assert!(page.attributes(&format!("form {links}"), "href").is_empty());
 }

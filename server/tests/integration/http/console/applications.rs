@@ -3,11 +3,13 @@
 use postern_app::admin::AuditQuery;
 use postern_app::applications::ApplicationFields;
 use postern_core::model::Role;
+use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
 use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::admin_console::operator;
+use crate::http::accounts_step_up::STALE_SECS;
+use crate::http::admin_console::{operator, operator_with_key};
 use crate::http::gate;
 use crate::http::oidc::client::{
     ALL_SCOPES, CALLBACK, Client, DISCOVERY, PKCE, SILENT, VERIFIER, assert_error, assert_error_page, click, declare,
@@ -134,7 +136,7 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
     let page = browser.submit(&page, ADD_OPENID, &[("name", "App")]).await;
     assert_eq!(pasted(&app, &page).secret, "");
     assert!(page.texts(&link_to("replace-secret")).is_empty());
-    assert_shows(&page, "Nobody is admitted.");
+    assert_shows(&page, "Nobody is allowed.");
     let saved = app.services().admin.application("App").await.expect("an application").application;
     assert_eq!((saved.settings.public, saved.level), (Some(true), 3));
 }
@@ -155,7 +157,7 @@ async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
 
     let form = follow(&mut browser, &page, "settings").await;
     let saved = browser.submit(&form, CHANGE, &[("hosts", "notes.example.org")]).await;
-    assert_eq!(saved.texts("main .points li"), ["notes.example.net admits nobody now."]);
+    assert_eq!(saved.texts("main .points li"), ["notes.example.net allows nobody now."]);
 }
 
 #[tokio::test]
@@ -185,6 +187,8 @@ async fn list_has_stored_and_declared_applications_and_filters_them() {
     let second = click(&mut browser, &first, "a[rel='next']").await;
     assert_shows(&second, "51 to 58 of 58");
     assert_shows(&second, "Rules file");
+    let past_the_end = browser.open(&format!("{LIST}?offset=58")).await;
+    assert_shows(&past_the_end, "1 to 50 of 58");
 }
 
 #[tokio::test]
@@ -205,7 +209,7 @@ async fn refusals_are_listed_with_their_reasons() {
     let expected = [
         ["invalid_grant", "code_verifier"],
         ["invalid_client", "the client secret is wrong"],
-        ["Not admitted", "grace.hopper"],
+        ["Not allowed", "grace.hopper"],
         ["redirect_uri is not registered", uri],
     ];
     assert_eq!(rows.len(), expected.len(), "{rows:?}");
@@ -329,4 +333,72 @@ async fn form_that_was_opened_before_another_change_does_not_undo_it() {
     assert_shows(&browser.submit(&page, CHANGE, &[]).await, "The settings were saved.");
     let saved = admin.application("Wiki").await.expect("an application").application;
     assert_eq!((saved.level, saved.settings.description), (3, described.description));
+}
+
+#[tokio::test]
+async fn step_up_describes_a_new_application_in_words() {
+    let (app, mut browser) = console().await;
+    let form = browser.open(NEW_OPENID).await;
+    app.advance(STALE_SECS);
+    let fields = [("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")];
+    let summary = browser.submit(&form, ADD_OPENID, &fields).await.texts(".action-summary").concat();
+    assert!(summary.contains("Nobody") && summary.contains("Second factor"), "{summary}");
+}
+
+#[tokio::test]
+async fn application_without_a_checked_group_is_added_after_a_step_up() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    app.advance(STALE_SECS);
+    let fields = [("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2"), ("everyone", "true")];
+    let interrupted = browser.post_form(ADD_OPENID, &fields).await;
+    let challenge = browser.follow(interrupted).await;
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+    browser.post(&page, ADD_OPENID, &[]).await;
+    let added = app.services().admin.application("Wiki").await.expect("an application").application;
+    assert_eq!(added.settings.who, Some(vec!["everyone".to_owned()]));
+}
+
+#[tokio::test]
+async fn redirect_uri_without_a_scheme_is_refused_in_the_words_of_the_form() {
+    let (_app, mut browser) = console().await;
+    let form = browser.open(NEW_OPENID).await;
+    let fields = [("name", "Wiki"), ("redirect_uris", "wiki.example.org/callback")];
+    let message = browser.submit(&form, ADD_OPENID, &fields).await.flash_message().expect("a refusal");
+    assert!(message.contains("Start each with https://"), "{message}");
+    assert!(message.contains("“Allow http on a private network”") && !message.contains("allow_http"), "{message}");
+}
+
+#[tokio::test]
+async fn values_of_a_new_application_include_the_scopes() {
+    let (_app, mut browser) = console().await;
+    let values = browser.post_form(ADD_OPENID, &[("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")]).await;
+    assert!(values.texts("#scopes").concat().contains("openid"), "{}", values.text());
+}
+
+#[tokio::test]
+async fn url_is_accepted_as_a_host_only_if_it_has_nothing_but_the_host() {
+    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let hosts = async || app.services().admin.application("Notes").await.expect("Notes").application.settings.hosts;
+    let mut form = browser.open(NEW_PROXY).await;
+    for url in [
+        "https://notes.example.org/admin",
+        "https://notes.example.org:8443/",
+        "https://notes.example.org/?page=1",
+        "https://notes.example.org#top",
+        "https://ada@notes.example.org/",
+        "http://notes.example.org/",
+    ] {
+        form = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", url)]).await;
+        assert_shows(&form, "without path, port or wildcard");
+    }
+    let page = browser.submit(&form, ADD_PROXY, &[("hosts", "https://notes.example.org/")]).await;
+    assert_eq!(hosts().await.expect("hosts"), ["notes.example.org"]);
+
+    let form = follow(&mut browser, &page, "settings").await;
+    browser.submit(&form, CHANGE, &[("hosts", "https://notes.example.net")]).await;
+    assert_eq!(hosts().await.expect("hosts"), ["notes.example.net"]);
 }

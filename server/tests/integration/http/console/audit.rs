@@ -58,7 +58,7 @@ async fn renamed_application_is_shown_and_found_by_its_current_name_and_host() {
 #[tokio::test]
 async fn invalid_filter_is_a_bad_request_that_names_it_also_for_an_export() {
     let (_app, mut browser) = portal().await;
-    for (field, query) in [("period", "period=soon"), ("action", "action=dance"), ("until", "until=2027-02-30")] {
+    for (field, query) in [("Period", "period=soon"), ("action", "action=dance"), ("Last day", "until=2027-02-30")] {
         for path in ["/admin/audit", "/admin/audit/export"] {
             let page = browser.open(&format!("{path}?{query}")).await;
             assert_eq!(page.status, 400, "{path}?{query}");

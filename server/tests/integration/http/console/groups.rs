@@ -153,5 +153,6 @@ async fn list_of_groups_has_pages_and_a_search() {
     assert_eq!(first.texts("tbody a").len(), 50);
     let second = browser.open(&first.attribute("a[rel=next]", "href").expect("a next page")).await;
     assert_eq!(second.texts("tbody a"), ["team-60"]);
+    assert_eq!(second.texts(".pager p"), ["51 to 51 of 51"]);
     assert_eq!(browser.open("/admin/groups?search=M-42").await.texts("tbody a"), ["team-42"]);
 }

@@ -68,7 +68,7 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
         ("Applications 1", 1),
         ("1 Passkey", 1),
         ("1 Second factor", 1),
-        ("2 Email", 2),
+        ("2 Email code", 2),
     ];
     assert_eq!(rows, expected.map(|(text, count)| (text.to_owned(), count)));
     assert_eq!(problems(&mut browser).await, ["2 people have no second factor", SINGLE_ADMINISTRATOR]);
@@ -106,6 +106,22 @@ async fn checklist_follows_the_portal_until_it_is_hidden() {
     let overview = browser.submit(&overview, "/forms/admin/hide-checklist", &[]).await;
     assert_eq!(overview.texts(".checklist").len(), 0);
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
+}
+
+#[tokio::test]
+async fn steps_without_a_form_of_their_own_lead_to_instructions() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let links = links(&browser.open("/admin").await, "main a");
+    for (label, instruction) in [
+        ("Add a second administrator", "“Grant role”"),
+        ("Choose another", "“Grant role”"),
+        ("Schedule backups", "set backup.dir"),
+    ] {
+        let (_, href) = links.iter().find(|(text, _)| text == label).expect(label);
+        let path = href.split_once('#').map_or(href.as_str(), |(path, _)| path);
+        assert!(browser.open(path).await.text().contains(instruction), "{label}");
+    }
 }
 
 #[tokio::test]

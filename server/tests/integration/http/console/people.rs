@@ -59,14 +59,14 @@ async fn invalid_filter_is_named_on_the_list() {
     let (_app, mut browser) = portal(Role::Auditor).await;
     for (name, value) in [("status", "x"), ("level", "4"), ("sort", "--name"), ("group", "x"), ("cursor", "x")] {
         let page = browser.open(&format!("/admin/people?{name}={value}")).await;
-        assert!(page.texts("main .note").concat().contains(name), "{name}: {}", page.text());
+        assert!(page.texts("main .note").concat().to_lowercase().contains(name), "{name}: {}", page.text());
     }
 }
 
 #[tokio::test]
 async fn each_role_is_offered_only_its_own_actions() {
-    let support = ["remind", "disable", "resend", "revoke"];
-    let all = ["add-group", "remind", "disable", "remove-group", "resend", "revoke"];
+    let support = ["remind", "disable", "resend-invitation", "revoke-invitation"];
+    let all = ["add-group", "remind", "disable", "remove-group", "resend-invitation", "revoke-invitation"];
     for (role, actions) in [(Role::Administrator, &all[..]), (Role::HelpDesk, &support), (Role::Auditor, &[])] {
         let (app, mut browser) = portal(role).await;
         let page = browser.open("/admin/people").await;
@@ -78,6 +78,26 @@ async fn each_role_is_offered_only_its_own_actions() {
             assert_eq!(status, if actions.contains(&action) { 200 } else { 403 }, "{role:?} {action}");
         }
     }
+}
+
+/// Returns the actions in the menu of a person's row.
+async fn row_actions(app: &TestApp, browser: &mut Browser, account: &str) -> Vec<String> {
+    let id = id_of(app, account).await;
+    browser.open("/admin/people").await.texts(&format!("[id='actions-{id}'] a[href*='action=']"))
+}
+
+#[tokio::test]
+async fn row_menu_does_not_offer_help_desk_to_revoke_an_administrators_invitation() {
+    let (app, mut browser) = portal(Role::HelpDesk).await;
+    import(&app, "email,groups\nbruno@example.org,staff").await;
+    assert_eq!(row_actions(&app, &mut browser, "bruno@example.org").await, ["Disable", "Resend invitation"]);
+}
+
+#[tokio::test]
+async fn row_menu_does_not_offer_operators_to_disable_themselves() {
+    let (app, mut browser) = portal(Role::Administrator).await;
+    assert_eq!(row_actions(&app, &mut browser, GRACE).await, ["Add to group", "Send reminder", "Disable"]);
+    assert_eq!(row_actions(&app, &mut browser, ADA).await, ["Add to group"]);
 }
 
 #[tokio::test]
@@ -166,6 +186,15 @@ async fn import_is_previewed_and_then_does_what_the_preview_said() {
     assert!(list.texts("main .note")[0].contains("Invited: 2."), "{}", list.text());
     let nina = admin.account(&"new@example.org").await.expect("an account");
     assert_eq!((nina.display_name.as_deref(), nina.groups.len()), (Some("Nina \"N\" <&>"), 2));
+}
+
+#[tokio::test]
+async fn preview_warns_of_addresses_at_other_domains() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_ACCOUNTS_DOMAINS", "example.org")]).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let page = browser.post_form(PREVIEW, &[("file", "bruno@example.org\ncarmen@exmaple.org")]).await;
+    let warning = page.texts("main .banner").concat();
+    assert!(warning.contains("carmen@exmaple.org") && !warning.contains("bruno"), "{}", page.text());
 }
 
 #[tokio::test]

@@ -4,16 +4,19 @@ use postern_app::admin::{AccountView, AuditQuery};
 use postern_app::applications::ApplicationFields;
 use postern_app::users::Invitee;
 use postern_core::model::{GroupName, Language, Role};
+use reqwest::Method;
+use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait::until;
 
-use crate::http::accounts::{ADA, GRACE, Owner, forms, new_recovery_codes};
+use crate::http::accounts::{ADA, GRACE, Owner, forms, new_recovery_codes, pass_email_step_on};
 use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::{application_fields, operator};
+use crate::http::admin_console::{application_fields, call, create_token, operator, operator_with_key};
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
+const SET_GROUPS: &str = "/forms/admin/person/groups";
 const CHANGE: &str = "/forms/admin/person/change";
 
 /// Returns a portal, an operator's browser, and Grace, who has an authenticator app.
@@ -122,6 +125,15 @@ async fn recovery_removes_the_lost_factor_and_shows_the_link_once() {
 }
 
 #[tokio::test]
+async fn recovery_that_removes_no_factor_names_those_that_remain() {
+    let (app, mut browser, _) = portal(Role::HelpDesk).await;
+    let AccountView { id, factors, .. } = account(&app).await;
+    let issued = browser.post_form("/forms/admin/person/recover", &[("id", &id)]).await;
+    let warning = issued.texts("main .banner").concat();
+    assert!(warning.contains("No method was removed") && warning.contains(&factors[0].name), "{}", issued.text());
+}
+
+#[tokio::test]
 async fn each_application_says_why_it_is_allowed_or_refused() {
     let (app, mut browser, _) = portal(Role::Auditor).await;
     let admin = &app.services().admin;
@@ -134,11 +146,11 @@ async fn each_application_says_why_it_is_allowed_or_refused() {
         admin.register_application(&fields).await.expect("an application");
     }
     let page = browser.open(&format!("{PAGE}&tab=applications&url=shop.example.org")).await;
-    let reasons = ["Allowed for every account", "Not in it", "Needs a passkey", "Allowed through staff"];
+    let reasons = ["Allowed for everyone with an account", "Not in it", "Needs a passkey", "Allowed through staff"];
     assert_eq!(page.texts("td.second-line"), reasons);
-    assert_eq!(page.texts("td.end"), ["Email", "Second factor", "Passkey", "Second factor"]);
+    assert_eq!(page.texts("td.end"), ["Email code", "Second factor", "Passkey", "Second factor"]);
     assert_eq!(page.texts("main .banner"), ["No rule covers the URL"]);
-    assert_eq!(browser.open(PAGE).await.texts("td.first-line"), ["Payroll", "Git", "Chat"]);
+    assert_eq!(browser.open(PAGE).await.texts("td.first-line"), ["Payroll", "Chat", "Wiki"]);
 }
 
 #[tokio::test]
@@ -152,7 +164,7 @@ async fn groups_form_applies_only_its_own_changes_and_audits_each() {
     admin.add_to_group(&GRACE, &group("finance")).await.expect("a group");
 
     let fields = [("id", GRACE), ("shown", "interns"), ("group", "staff")];
-    let response = browser.post_form("/forms/admin/person/groups", &fields).await;
+    let response = browser.post_form(SET_GROUPS, &fields).await;
     assert!(browser.follow(response).await.text().contains("was added to staff and removed from interns."));
     assert_eq!(account(&app).await.groups, [group("finance"), group("staff")]);
     let events = admin.audit_events(&AuditQuery::default(), None).await.expect("events").items;
@@ -192,12 +204,77 @@ async fn each_role_sees_only_the_controls_that_it_can_use() {
 }
 
 #[tokio::test]
+async fn each_page_below_a_person_has_its_own_title() {
+    let (_app, mut browser, _) = portal(Role::Administrator).await;
+    let page = browser.open(PAGE).await;
+    for part in ["/recovery-link", "=disable", "/edit", "/person/groups", "/role"] {
+        let subpage = follow(&mut browser, &page, part).await;
+        let title = subpage.texts("head title").concat();
+        assert!(title.starts_with(&subpage.texts("h1")[0]), "{part}: {title}");
+    }
+}
+
+#[tokio::test]
 async fn refusal_is_shown_only_on_the_page_of_its_person() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
-    let refused = browser.post_form(CHANGE, &[("id", ADA), ("operation", "disable")]).await;
+    let refused = browser.post_form(CHANGE, &[("id", ADA), ("action", "disable")]).await;
     assert!(browser.follow(refused).await.text().contains("This is the last administrator."));
     assert!(!browser.open(PAGE).await.text().contains("last administrator"));
     app.advance(STALE_SECS);
     let question = browser.get("/admin/people/person/confirm?id=grace.hopper&action=disable").await;
     assert_eq!(question.location().as_deref(), Some("/step-up"), "the step-up comes before the question");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn diagnosis_of_the_api_reports_that_the_mail_server_is_down() {
+    let (mut app, mut browser, _) = portal(Role::HelpDesk).await;
+    let token = create_token(&mut browser, Role::HelpDesk).await;
+    app.mail.stop().await;
+    let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
+    app.services().admin.invite(invitee).await.expect("an invitation");
+    wait_for_status(&mut browser, "the mail server is not working").await;
+    let response = call(&app, &token, &Method::GET, "/accounts/grace.hopper/diagnosis", &Value::Null).await;
+    let diagnosis = response.expect(200);
+    assert_eq!(diagnosis["reasons"][0]["reason"], "mail-server-down");
+    assert_eq!(diagnosis["sign_in_methods"], json!([]));
+}
+
+#[tokio::test]
+async fn link_to_a_person_still_names_them_after_signing_in_and_verifying_a_key() {
+    let app = TestApp::open(Backend::Embedded).await;
+    Owner::sign_up(&app, GRACE).await;
+    let (_, mut key) = operator_with_key(&app, Some(Role::Auditor)).await;
+    let mut browser = app.browser();
+    let sign_in = browser.open(PAGE).await;
+    let challenge = pass_email_step_on(&app, &mut browser, &sign_in, ADA).await;
+    let options = browser.post_form("/forms/sign-in/key-options", &[]).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    let page = browser.submit(&challenge, "/forms/sign-in/security-key", &[("answer", &answer)]).await;
+    assert_eq!(page.path, PAGE);
+}
+
+#[tokio::test]
+async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
+    let app = TestApp::open(Backend::Embedded).await;
+    Owner::sign_up(&app, GRACE).await;
+    let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
+    app.services().admin.add_to_group(&ADA, &group("staff")).await.expect("a group");
+    app.advance(STALE_SECS);
+    let interrupted = browser.post_form(SET_GROUPS, &[("id", GRACE), ("group", "staff")]).await;
+    let challenge = browser.follow(interrupted).await;
+    assert_eq!(challenge.texts("main dd"), ["Change groups", "grace.hopper@example.org (grace.hopper)", "staff"]);
+    let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
+    let answer = key.get(&options, &browser.origin, |_| {}).to_string();
+    let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
+    browser.submit(&page, SET_GROUPS, &[]).await;
+    assert_eq!(account(&app).await.groups, [group("staff")]);
+}
+
+#[tokio::test]
+async fn leaving_a_group_that_was_renamed_meanwhile_is_refused_and_not_reported_as_done() {
+    let (app, mut browser, _) = portal(Role::Administrator).await;
+    app.services().admin.add_to_group(&GRACE, &group("trainees")).await.expect("a group");
+    let response = browser.post_form(SET_GROUPS, &[("id", GRACE), ("shown", "interns")]).await;
+    let text = browser.follow(response).await.text();
+    assert!(text.contains("no group") && !text.contains("was removed"), "{text}");
 }

@@ -104,3 +104,31 @@ async fn stale_session_steps_up_before_it_gets_the_form_for_an_api_token() {
     assert_eq!(browser.get("/admin/api-tokens").await.status, 200);
     assert_eq!(browser.get("/admin/api-tokens/new").await.location().as_deref(), Some("/step-up"));
 }
+
+#[tokio::test]
+async fn refused_form_names_the_field_by_its_label() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Administrator)).await;
+    for (page, action, field, label) in [
+        ("/admin/api-tokens/new", "/forms/admin/api-tokens/create", ("name", "CI"), "“Scopes”"),
+        ("/admin/hardware-tokens/new", "/forms/admin/hardware-tokens/add", ("serial", "TK 1"), "“Serial number”"),
+    ] {
+        let form = browser.open(page).await;
+        let refused = browser.submit(&form, action, &[field]).await;
+        assert!(refused.text().contains(label), "{}", refused.text());
+    }
+}
+
+#[tokio::test]
+async fn seed_in_another_encoding_is_refused_with_a_hint_and_not_shown_again() {
+    const ADD: &str = "/forms/admin/hardware-tokens/add";
+    const SEED: &str = "3132333435363738393031323334353637383930";
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = operator(&app, Some(Administrator)).await;
+    let form = browser.open("/admin/hardware-tokens/new").await;
+    let refused = browser.submit(&form, ADD, &[("serial", "TK1"), ("seed", SEED), ("encoding", "base32")]).await;
+    assert!(refused.text().contains("is usually hexadecimal"), "{}", refused.text());
+    assert!(!refused.body.contains(SEED));
+    browser.submit(&refused, ADD, &[("seed", SEED), ("encoding", "hex")]).await;
+    assert_eq!(inventory(&app).await, ["TK1:"]);
+}

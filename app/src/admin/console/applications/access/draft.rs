@@ -10,13 +10,16 @@ use crate::admin::{AdminRefusal, AdminService, ApplicationView, Result};
 use crate::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use crate::ui::path::Page;
 
-/// As the level or the freshness of a path rule, follows the application. As an application's freshness, sets no limit.
-pub const UNSET: u8 = 0;
+/// The level of a path rule that follows its application.
+pub const INHERITED_LEVEL: u8 = 0;
+
+/// The freshness of a path rule or an application that has no limit of its own.
+pub const NO_FRESHNESS_LIMIT: u64 = 0;
 
 /// What a [`Draft`] changes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Subject {
+pub enum ChangeKind {
     /// The application's own who, level and freshness.
     #[default]
     Application,
@@ -28,7 +31,7 @@ pub enum Subject {
 /// Whom a path rule admits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Admits {
+pub enum RuleAudience {
     Chosen,
     /// Those whom the application admits.
     Application,
@@ -43,7 +46,7 @@ pub struct Draft {
     pub id: String,
     /// The version of the settings that the form showed. Positions refer to these.
     pub version: String,
-    pub change: Subject,
+    pub change: ChangeKind,
     /// The position of the rule to change or remove. Without it, the rule is new.
     pub rule: Option<usize>,
     /// The position to which the rule moves.
@@ -51,7 +54,7 @@ pub struct Draft {
     #[serde(skip_serializing_if = "String::is_empty")]
     pub path: String,
     pub method: Vec<String>,
-    pub admits: Option<Admits>,
+    pub admits: Option<RuleAudience>,
     pub everyone: bool,
     pub group: Vec<String>,
     pub domain: Vec<String>,
@@ -82,7 +85,7 @@ impl Draft {
         Page::AdminReviewAccess.with_query(&self.query())
     }
 
-    pub fn new(application: &ApplicationView, change: Subject) -> Self {
+    pub fn new(application: &ApplicationView, change: ChangeKind) -> Self {
         Self { id: application.id.clone(), version: application.settings.version(), change, ..Self::default() }
     }
 
@@ -90,28 +93,28 @@ impl Draft {
     pub fn of_application(application: &ApplicationView) -> Self {
         let draft = Self {
             level: Some(application.level),
-            fresh: Some(application.settings.fresh.unwrap_or(UNSET.into())),
-            ..Self::new(application, Subject::Application)
+            fresh: Some(application.settings.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
+            ..Self::new(application, ChangeKind::Application)
         };
         draft.with_saved_who(application)
     }
 
     /// Returns the rule at this position, or else a new one that admits nobody.
     pub fn of_rule(application: &ApplicationView, position: Option<usize>) -> Self {
-        let draft = Self { rule: position, position, ..Self::new(application, Subject::Rule) };
+        let draft = Self { rule: position, position, ..Self::new(application, ChangeKind::Rule) };
         let new = PathRuleFields { who: Some(Vec::new()), ..PathRuleFields::default() };
         let rule = draft.saved_rule(application).unwrap_or(&new);
         let admits = match (rule.public, &rule.who) {
-            (true, _) => Admits::Anyone,
-            (false, Some(_)) => Admits::Chosen,
-            (false, None) => Admits::Application,
+            (true, _) => RuleAudience::Anyone,
+            (false, Some(_)) => RuleAudience::Chosen,
+            (false, None) => RuleAudience::Application,
         };
         let draft = Self {
             path: rule.path.clone(),
             method: rule.methods.clone(),
             admits: Some(admits),
-            level: Some(rule.level.unwrap_or(UNSET)),
-            fresh: Some(rule.fresh.unwrap_or(UNSET.into())),
+            level: Some(rule.level.unwrap_or(INHERITED_LEVEL)),
+            fresh: Some(rule.fresh.unwrap_or(NO_FRESHNESS_LIMIT)),
             ..draft
         };
         draft.with_saved_who(application)
@@ -136,7 +139,7 @@ impl Draft {
     /// Returns the saved list that this draft replaces.
     pub fn saved_who<'a>(&self, application: &'a ApplicationView) -> &'a [String] {
         let who = match self.change {
-            Subject::Rule => self.saved_rule(application).and_then(|rule| rule.who.as_deref()),
+            ChangeKind::Rule => self.saved_rule(application).and_then(|rule| rule.who.as_deref()),
             _ => application.settings.who.as_deref(),
         };
         who.unwrap_or_default()
@@ -153,14 +156,14 @@ impl Draft {
         }
         let unchanged = ApplicationFields::default();
         Ok(match self.change {
-            Subject::Application => ApplicationFields {
+            ChangeKind::Application => ApplicationFields {
                 who: Some(self.who(admin, application).await?),
                 // To repeat the present level would cancel one that has been announced.
                 level: Some(self.level()?).filter(|level| *level != application.level),
                 fresh: Some(self.fresh()?),
                 ..unchanged
             },
-            Subject::Rule => {
+            ChangeKind::Rule => {
                 let rule = self.path_rule(self.who(admin, application).await?)?;
                 let mut rules = self.other_rules(application)?;
                 let position = self.position.or(self.rule).unwrap_or_else(|| position_for(&rule, &rules));
@@ -170,8 +173,8 @@ impl Draft {
                 rules.insert(position, rule);
                 ApplicationFields { paths: Some(rules), ..unchanged }
             }
-            Subject::RemoveRule => ApplicationFields { paths: Some(self.other_rules(application)?), ..unchanged },
-            Subject::CancelLevel => ApplicationFields { level_from: Some(String::new()), ..unchanged },
+            ChangeKind::RemoveRule => ApplicationFields { paths: Some(self.other_rules(application)?), ..unchanged },
+            ChangeKind::CancelLevel => ApplicationFields { level_from: Some(String::new()), ..unchanged },
         })
     }
 
@@ -211,8 +214,8 @@ impl Draft {
 
     fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields, AdminRefusal> {
         let path = PathPrefix::parse(self.path.trim()).map_err(|_| AdminRefusal::invalid("path"))?;
-        let level = Some(self.level()?).filter(|level| *level != UNSET);
-        let fresh = Some(self.fresh()?).filter(|secs| *secs != u64::from(UNSET));
+        let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
+        let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
         let rule = PathRuleFields {
             path: path.to_string(),
             methods: self.method.clone(),
@@ -221,9 +224,9 @@ impl Draft {
             ..PathRuleFields::default()
         };
         match self.admits {
-            Some(Admits::Chosen) => Ok(PathRuleFields { who: Some(who), ..rule }),
-            Some(Admits::Application) if who.is_empty() => Ok(rule),
-            Some(Admits::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
+            Some(RuleAudience::Chosen) => Ok(PathRuleFields { who: Some(who), ..rule }),
+            Some(RuleAudience::Application) if who.is_empty() => Ok(rule),
+            Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
                 Ok(PathRuleFields { public: true, ..rule })
             }
             _ => Err(AdminRefusal::invalid("admits")),
@@ -234,8 +237,10 @@ impl Draft {
     fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, AdminRefusal> {
         let mut rules = application.settings.paths.clone().unwrap_or_default();
         match self.rule {
-            Some(position) if position < rules.len() => drop(rules.remove(position)),
-            None if self.change == Subject::Rule => {}
+            Some(position) if position < rules.len() => {
+                rules.remove(position);
+            }
+            None if self.change == ChangeKind::Rule => {}
             _ => return Err(AdminRefusal::invalid("rule")),
         }
         Ok(rules)

@@ -3,13 +3,13 @@
 use http::StatusCode;
 use postern_core::model::Permission::ManageAccounts;
 
-use super::draft::{Admits, Draft, Subject, UNSET};
+use super::column::application_form;
+use super::draft::{ChangeKind, Draft, INHERITED_LEVEL, RuleAudience};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields};
-use super::overview::application_form;
-use super::words::refusal_note;
-use super::{back_to, load_application};
+use super::{back_to, load_draft};
+use crate::admin::console::applications::page::{can_change, parents};
 use crate::admin::console::components::{
-    CheckboxChip, Choice, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url, level_name,
+    CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url, level_name,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};
@@ -19,15 +19,15 @@ use crate::ui::prelude::*;
 const METHODS: [&str; 6] = ["GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
 pub fn routes() -> Routes {
-    Routes::new().page(Page::AdminPathRule, || load(Page::AdminPathRule, load_rule))
+    Routes::new().page(Page::AdminPathRule, || load(Page::AdminPathRule, load_page))
 }
 
-async fn load_rule(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
-    let (link, application) = match load_application(&admin, frame.page).await? {
-        Ok(found) => found,
-        Err(reply) => return Ok(reply),
-    };
+    let (link, application) = load_draft(&admin).await?;
+    if !can_change(&frame, &application) {
+        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
+    }
     if application.connection != ConnectionKind::ReverseProxy {
         return Err(AdminRefusal::NoApplication.into());
     }
@@ -42,59 +42,49 @@ async fn load_rule(admin: AdminService, frame: Frame) -> Result<Reply> {
 /// Responds with the form for a draft, and the reason for which it was refused.
 pub async fn reply(
     admin: &AdminService,
-    frame: Frame,
+    mut frame: Frame,
     application: &ApplicationView,
     draft: Draft,
     refusal: Option<AdminRefusal>,
 ) -> Result<Reply> {
     let candidates = Candidates::load(admin, &draft).await?;
     let status = if refusal.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
+    if let Some(refusal) = refusal {
+        frame.flash = refusal.into();
+    }
     let title = title(application, &draft);
-    Ok(Reply::page(title, SCRIPTS, view(frame, application, draft, candidates, refusal.as_ref())).status(status))
+    Ok(Reply::page(title, SCRIPTS, view(frame, application, draft, candidates)).status(status))
 }
 
 fn title(application: &ApplicationView, draft: &Draft) -> String {
     match (draft.change, draft.saved_rule(application)) {
-        (Subject::Rule, Some(rule)) => t!("console-access-edit-rule", path = rule.path.as_str()),
-        (Subject::Rule, None) => t!("console-access-new-rule"),
+        (ChangeKind::Rule, Some(rule)) => t!("console-access-edit-rule", path = rule.path.as_str()),
+        (ChangeKind::Rule, None) => t!("console-access-new-rule"),
         _ => t!("console-access-title", name = application.name.as_str()),
     }
 }
 
-pub fn view(
-    frame: Frame,
-    application: &ApplicationView,
-    draft: Draft,
-    candidates: Candidates,
-    refusal: Option<&AdminRefusal>,
-) -> AnyView {
+pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
     let title = title(application, &draft);
-    let parents = vec![Choice::new(&application.name, application_url(&application.id))];
+    let parents = parents(application);
     let remove = draft.saved_rule(application).map(|_| {
-        let href = Draft { rule: draft.rule, ..Draft::new(application, Subject::RemoveRule) }.review_url();
+        let href = Draft { rule: draft.rule, ..Draft::new(application, ChangeKind::RemoveRule) }.review_url();
         view! { <ButtonLink label=t!("console-access-remove-rule") href kind=Kind::Danger /> }
     });
-    let note = refusal.map(refusal_note);
     let form = match draft.change {
-        Subject::Rule => rule_form(application, draft, candidates, refusal),
+        ChangeKind::Rule => rule_form(&frame, application, draft, candidates),
         _ => application_form(application, draft, candidates, None),
     };
     view! {
         <ConsolePage frame title parents actions=remove.into_any()>
-            {note}
             <div class="access-editor"><Panel is_padded=true>{form}</Panel></div>
         </ConsolePage>
     }
     .into_any()
 }
 
-fn rule_form(
-    application: &ApplicationView,
-    draft: Draft,
-    candidates: Candidates,
-    refusal: Option<&AdminRefusal>,
-) -> AnyView {
-    let refused = refusal == Some(&AdminRefusal::invalid("path"));
+fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
+    let refused = frame.flash.refusal_as() == Some(AdminRefusal::invalid("path"));
     let label = t!("console-access-path");
     let hint = t!("console-access-path", "hint");
     let path = view! {
@@ -118,11 +108,16 @@ fn rule_form(
 fn admits_field(application: &ApplicationView, draft: &Draft) -> AnyView {
     let same = t!("console-access-same", name = application.name.as_str());
     let options = [
-        (Admits::Chosen, "chosen", t!("console-access-admits-chosen"), t!("console-access-admits-chosen", "hint")),
-        (Admits::Application, "application", same, t!("console-access-same", "hint")),
-        (Admits::Anyone, "anyone", t!("console-access-anyone"), t!("console-access-anyone", "hint")),
+        (
+            RuleAudience::Chosen,
+            "chosen",
+            t!("console-access-admits-chosen"),
+            t!("console-access-admits-chosen", "hint"),
+        ),
+        (RuleAudience::Application, "application", same, t!("console-access-same", "hint")),
+        (RuleAudience::Anyone, "anyone", t!("console-access-anyone"), t!("console-access-anyone", "hint")),
     ];
-    let card = |(admits, value, label, hint): (Admits, &str, String, String)| {
+    let card = |(admits, value, label, hint): (RuleAudience, &str, String, String)| {
         let checked = draft.admits == Some(admits);
         view! { <RadioCard name="admits" value=value.to_owned() label hints=vec![hint] checked /> }
     };
@@ -133,8 +128,8 @@ fn admits_field(application: &ApplicationView, draft: &Draft) -> AnyView {
 fn level_fields(application: &ApplicationView, draft: &Draft) -> AnyView {
     let same = t!("console-access-same", name = application.name.as_str());
     let hints = vec![level_name(application.level)];
-    let checked = draft.level == Some(UNSET);
-    let first = view! { <RadioCard name="level" value=UNSET.to_string() label=same.clone() hints checked /> };
+    let checked = draft.level == Some(INHERITED_LEVEL);
+    let first = view! { <RadioCard name="level" value=INHERITED_LEVEL.to_string() label=same.clone() hints checked /> };
     let level = level_field(draft.level, Some(first.into_any()), |_| None);
     view! { <div class="level-fields">{level}{fresh_field(draft, same)}</div> }.into_any()
 }

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use postern_core::rules::level;
 use postern_core::rules::sign_up::AllowListEntry;
 
-use super::draft::{Draft, Subject, UNSET};
+use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{Entry, age};
 use crate::admin::console::components::{
     CheckboxChip, Fieldset, GroupPicker, Hidden, LevelBars, PersonPicker, RadioCard, Select, find_people, level_name,
@@ -74,7 +75,7 @@ impl Candidates {
 #[component]
 pub fn DraftForm(draft: Draft, secondary: AnyView, children: Children) -> impl IntoView {
     let mut fields = vec![("id", draft.id), ("version", draft.version)];
-    if draft.change == Subject::Rule {
+    if draft.change == ChangeKind::Rule {
         fields.push(("change", "rule".to_owned()));
         fields.extend(draft.rule.map(|position| ("rule", position.to_string())));
     }
@@ -160,12 +161,12 @@ pub fn level_field(chosen: Option<u8>, first: Option<AnyView>, detail: impl Fn(u
         view! { <RadioCard name="level" value=level.to_string() label=level_name(level) hints mark checked /> }
     };
     let meanings = [
-        (1, t!("console-access-level", "email")),
-        (2, t!("console-access-level", "second-factor")),
-        (3, t!("console-access-level", "passkey")),
+        (level::EMAIL_CODE, t!("console-access-level", "email")),
+        (level::SECOND_FACTOR, t!("console-access-level", "second-factor")),
+        (level::PASSKEY, t!("console-access-level", "passkey")),
     ];
     let cards = meanings.into_iter().map(card).collect_view();
-    view! { <Fieldset legend=t!("console-access-required-level")>{first}{cards}</Fieldset> }.into_any()
+    view! { <Fieldset legend=t!("console-required-level")>{first}{cards}</Fieldset> }.into_any()
 }
 
 /// `unset` is the label of the option without a limit of its own.
@@ -177,7 +178,8 @@ pub fn fresh_field(draft: &Draft, unset: String) -> AnyView {
         max_ages.sort();
     }
     let option = |max_age: Duration| (max_age.as_secs().to_string(), t!("console-access-after", age = age(max_age)));
-    let options: Vec<_> = std::iter::once((UNSET.to_string(), unset)).chain(max_ages.into_iter().map(option)).collect();
+    let options: Vec<_> =
+        std::iter::once((NO_FRESHNESS_LIMIT.to_string(), unset)).chain(max_ages.into_iter().map(option)).collect();
     let chosen = chosen.as_secs().to_string();
     view! { <div class="inline-field"><Select name="fresh" label=t!("console-access-fresh") options chosen /></div> }
         .into_any()

@@ -4,26 +4,24 @@
 //!
 //! | file | contents |
 //! |---|---|
-//! | `overview` | the main column of an application's first tab |
+//! | `column` | the main column of an application's first tab |
 //! | `editor` | the form for a path rule, and for a draft that needs more input |
 //! | `draft` | what these forms send, and the settings that follow from it |
-//! | `review`, `impact` | the page that shows whom a draft affects, and saving it |
+//! | `review`, `effects` | the page that shows whom a draft affects, and saving it |
 //! | `fields`, `words` | the fields and the descriptions that they share |
 
+mod column;
 mod draft;
 mod editor;
+mod effects;
 mod fields;
-mod impact;
-mod overview;
 mod review;
 #[cfg(test)]
 mod samples;
 mod words;
 
-use http::StatusCode;
-
+pub(super) use column::{Access, access_column};
 pub(super) use fields::{initial_fields, parse_initial_fields};
-pub(super) use overview::{Access, access_column};
 #[cfg(test)]
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
@@ -31,24 +29,17 @@ pub(super) use words::who_tags;
 use self::draft::Draft;
 use crate::admin::console::query_string;
 use crate::admin::{AdminRefusal, AdminService, ApplicationView, Result};
-use crate::applications::Source;
-use crate::ui::ErrorPage;
 use crate::ui::prelude::*;
 
 pub(super) fn routes() -> Routes {
     editor::routes().merge(review::routes())
 }
 
-/// Returns the draft in the URL of `page` and its application, or the reply if there is nothing to change.
-async fn load_application(admin: &AdminService, page: Page) -> Result<Result<(Draft, ApplicationView), Reply>> {
-    let Some(draft) = Draft::parse(&query_string()) else {
-        return Ok(Err(ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, &site(), page.path())));
-    };
+/// Returns the draft in the URL of the page that is being loaded, and its application.
+async fn load_draft(admin: &AdminService) -> Result<(Draft, ApplicationView)> {
+    let draft = Draft::parse(&query_string()).ok_or_else(|| AdminRefusal::invalid("query"))?;
     let application = admin.application(&draft.id).await?.application;
-    if application.source != Source::Store {
-        return Ok(Err(back_to(&application, AdminRefusal::ApplicationReadOnly)));
-    }
-    Ok(Ok((draft, application)))
+    Ok((draft, application))
 }
 
 /// Redirects to an application's page, which says why nothing was changed.

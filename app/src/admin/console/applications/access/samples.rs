@@ -2,10 +2,10 @@
 
 use postern_core::model::EmailAddress;
 
-use super::draft::{Draft, Subject};
+use super::column::{Access, access_column};
+use super::draft::{ChangeKind, Draft};
+use super::effects::Review;
 use super::fields::Candidates;
-use super::impact::Review;
-use super::overview::{Access, access_column};
 use super::{editor, review};
 use crate::admin::console::Frame;
 use crate::admin::console::components::ConsolePage;
@@ -26,19 +26,19 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
     add("announced", Page::AdminApplication, &|frame| {
         let level_from = Some("2027-03-22T00:00:00Z".to_owned());
         let settings = ApplicationFields { level: Some(3), level_from, ..wiki.settings.clone() };
-        let coverage = LevelCoverage { admitted: 38, by_level: [38, 35, 31] };
+        let coverage = LevelCoverage { admitted: 38, by_level: [38, 35, 31], invited: 0 };
         let access = Access { candidates: candidates(), coverage };
         let column = access_column(&frame, &ApplicationView { settings, ..wiki.clone() }, access);
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
     });
     add("rule", Page::AdminPathRule, &|frame| {
-        let refusal = AdminRefusal::invalid("path");
-        editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates(), Some(&refusal))
+        let frame = Frame { flash: AdminRefusal::invalid("path").into(), ..frame };
+        editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates())
     });
     add("search", Page::AdminReviewAccess, &|frame| {
         let draft = Draft { search: "example.org".into(), ..Draft::of_application(&wiki) };
         let found = Some(AccountPage { items: vec![bruno()], next: None, total: 1 });
-        editor::view(frame, &wiki, draft, Candidates { found, ..candidates() }, None)
+        editor::view(frame, &wiki, draft, Candidates { found, ..candidates() })
     });
     add("stricter", Page::AdminReviewAccess, &|frame| {
         let settings = ApplicationFields { level: Some(3), ..wiki.settings.clone() };
@@ -52,7 +52,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         let settings = ApplicationFields { paths: Some(vec![public_rule()]), ..wiki.settings.clone() };
         let impact = Impact { gain_access: affected(), accepts_weaker_proof: true, ..Impact::default() };
         let after = ApplicationView { settings, ..wiki.clone() };
-        let draft = Draft { rule: Some(1), ..Draft::new(&wiki, Subject::RemoveRule) };
+        let draft = Draft { rule: Some(1), ..Draft::new(&wiki, ChangeKind::RemoveRule) };
         let digest = String::new();
         review::view(frame, &Review { draft, before: wiki.clone(), after, impact, digest, people: vec![bruno()] })
     });

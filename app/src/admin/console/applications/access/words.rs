@@ -1,14 +1,12 @@
-//! Describes who is admitted, levels, path rules and mistakes.
+//! Describes who is admitted, levels and path rules.
 
 use std::fmt;
 use std::time::Duration;
 
-use postern_core::model::Timestamp;
-
+use crate::admin::ApplicationView;
 use crate::admin::console::components::{Column, Level, Place, Table, Tags, url};
-use crate::admin::{AdminRefusal, ApplicationView};
-use crate::applications::{InvalidField, MAX_MEMBERS, PathRuleFields, UpcomingLevel};
-use crate::i18n::{Message, time};
+use crate::applications::{PathRuleFields, UpcomingLevel};
+use crate::i18n::time;
 use crate::ui::prelude::*;
 
 /// An entry of `who` in the settings.
@@ -73,10 +71,9 @@ pub fn level_and_age(level: u8, fresh: Option<u64>) -> AnyView {
     view! { <Level level />{within.map(|within| view! { " "<span class="status quiet">{within}</span> })} }.into_any()
 }
 
-/// Returns the stricter level that has been announced.
-pub fn upcoming_level(application: &ApplicationView) -> Option<UpcomingLevel> {
-    let from = Timestamp::parse_day_or_time(application.settings.level_from.as_deref()?).ok()?;
-    Some(UpcomingLevel { level: application.settings.level?, from })
+/// Says how many invited people a figure leaves out, if any.
+pub fn uncounted(invited: usize) -> Option<String> {
+    (invited > 0).then(|| t_count!("console-access-invited", count = invited))
 }
 
 pub fn announcement(name: &str, UpcomingLevel { level, from }: UpcomingLevel) -> String {
@@ -103,11 +100,13 @@ pub fn rules_table(application: &ApplicationView, is_editable: bool) -> AnyView 
     let mut rows: Vec<_> = settings.paths.iter().flatten().enumerate().map(row).collect();
     let rest = if rows.is_empty() { t!("console-access-all-paths") } else { t!("console-access-other-paths") };
     let rest = view! { <span class="quiet">{rest}</span> }.into_any();
-    rows.push(vec![rest, who_tags(own_who), level_and_age(application.level, settings.fresh), ().into_any()]);
+    let mut last = vec![rest, who_tags(own_who), level_and_age(application.level, settings.fresh)];
+    last.extend(is_editable.then(|| ().into_any()));
+    rows.push(last);
     let mut columns = vec![
         Column::new(t!("console-access-path"), Place::FirstLine),
-        Column::new(t!("console-access-who"), Place::SecondLine),
-        Column::new(t!("console-access-level"), Place::SecondLine),
+        Column::new(t!("console-who"), Place::SecondLine),
+        Column::new(t!("console-level"), Place::SecondLine),
     ];
     columns.extend(is_editable.then(|| Column::new(t!("console-actions"), Place::Actions)));
     view! { <Table columns rows /> }.into_any()
@@ -124,20 +123,4 @@ fn edit_link(application: &ApplicationView, position: usize, path: &str) -> AnyV
         url(Page::AdminPathRule, &[("id", &application.id), ("version", &version), ("rule", &position.to_string())]);
     let described = t!("console-access-edit-rule", path = path);
     view! { <ButtonLink label=t!("console-edit") href described kind=Kind::Quiet /> }.into_any()
-}
-
-/// Explains a refusal in the words of these forms, which are not those of the admin API.
-pub fn refusal_note(refusal: &AdminRefusal) -> AnyView {
-    let text = match refusal {
-        AdminRefusal::Invalid(field) if field == "path" => t!("console-access-invalid-path"),
-        AdminRefusal::Invalid(field) if field == "admits" => t!("console-access-contradiction"),
-        AdminRefusal::InvalidApplication(InvalidField::Who) => t!("console-access-too-many", count = MAX_MEMBERS),
-        AdminRefusal::InvalidApplication(InvalidField::LevelFrom) => t!("console-access-invalid-date"),
-        AdminRefusal::InvalidApplication(field @ (InvalidField::ShadowedPath(_) | InvalidField::RuleForAllPaths)) => {
-            field.expectation()
-        }
-        other => other.message(),
-    };
-    let note = NoteView::refused(Message::new(t!("admin-refused"), text));
-    view! { <Note note /> }.into_any()
 }

@@ -1,14 +1,14 @@
 //! The main column of an application's first tab.
 
-use postern_core::model::Permission::ManageAccounts;
+use postern_core::rules::level;
 
-use super::draft::{Draft, Subject};
+use super::draft::{ChangeKind, Draft};
 use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields};
-use super::words::{announcement, level_and_age, rules_table, upcoming_level, who_tags};
+use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags};
 use crate::admin::console::Frame;
+use crate::admin::console::applications::page::can_change;
 use crate::admin::console::components::{Banner, Panel, Section, url};
 use crate::admin::{AdminService, ApplicationView, ConnectionKind, LevelCoverage, Result};
-use crate::applications::Source;
 use crate::ui::prelude::*;
 
 /// What [`access_column`] shows besides the application.
@@ -31,21 +31,21 @@ impl Access {
 
 /// Shows who may open an application, and how. It is a form for those who may change that.
 pub fn access_column(frame: &Frame, application: &ApplicationView, access: Access) -> AnyView {
-    let is_editable = frame.has(ManageAccounts) && application.source == Source::Store;
+    let is_editable = can_change(frame, application);
     let Access { candidates, coverage } = access;
     let settings = if is_editable {
         application_form(application, Draft::of_application(application), candidates, Some(coverage))
     } else {
         facts(application, coverage)
     };
-    (upcoming_banner(application, is_editable), settings).into_any()
+    (upcoming_banner(application, is_editable), settings, rules(application, is_editable)).into_any()
 }
 
 fn upcoming_banner(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {
-    let upcoming = upcoming_level(application)?;
+    let upcoming = application.upcoming_level()?;
     let links = is_editable.then(|| {
         let change = Draft { level: Some(upcoming.level), ..Draft::of_application(application) }.review_url();
-        let cancel = Draft::new(application, Subject::CancelLevel).review_url();
+        let cancel = Draft::new(application, ChangeKind::CancelLevel).review_url();
         view! {
             <ButtonLink label=t!("console-access-change-date") href=change kind=Kind::Quiet />
             <ButtonLink label=t!("console-access-cancel-level") href=cancel kind=Kind::Quiet />
@@ -55,8 +55,7 @@ fn upcoming_banner(application: &ApplicationView, is_editable: bool) -> Option<A
     Some(view! { <Banner tone=Tone::Neutral action=links.into_any()>{text}</Banner> }.into_any())
 }
 
-/// `coverage` is `None` once the draft may differ from the saved settings. The path rules, which show these too, are
-/// then left out.
+/// `coverage` is `None` once the draft may differ from the saved settings.
 pub fn application_form(
     application: &ApplicationView,
     draft: Draft,
@@ -67,19 +66,30 @@ pub fn application_form(
     let who = who_fields(application, &draft, candidates, t!("console-access-who-can-open"), hint);
     let level = level_field(draft.level, None, |level| can_meet(coverage?, level));
     let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
-    let rules = coverage.and_then(|_| rules(application, true));
     let secondary = view! { <p class="hint">{t!("console-access-review", "hint")}</p> }.into_any();
-    view! { <DraftForm draft secondary>{who}<div class="level-fields">{level}{fresh}</div>{rules}</DraftForm> }
-        .into_any()
+    view! { <DraftForm draft secondary>{who}<div class="level-fields">{level}{fresh}</div></DraftForm> }.into_any()
 }
 
 fn admitted(coverage: LevelCoverage) -> String {
-    t!("console-access-admitted", count = coverage.admitted)
+    let active = t_count!("console-access-admitted", count = coverage.admitted);
+    match uncounted(coverage.invited) {
+        Some(invited) => format!("{active} {invited}"),
+        None => active,
+    }
 }
 
 fn can_meet(coverage: LevelCoverage, level: u8) -> Option<String> {
     let total = coverage.admitted;
-    (total > 0).then(|| t!("console-access-can-meet", count = coverage.meeting(level), total = total))
+    if total == 0 {
+        return None;
+    }
+    let count = coverage.meeting(level);
+    let share = t_count!("console-access-can-meet", count = count, total = crate::i18n::number(total));
+    // Only `require_second_factor` keeps anybody from the lowest level.
+    if level == level::EMAIL_CODE && count < total {
+        return Some(format!("{share} {}", t!("console-access-portal-minimum")));
+    }
+    Some(share)
 }
 
 fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
@@ -88,8 +98,7 @@ fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
     let can_meet = can_meet(coverage, application.level).map(|text| view! { <p class="hint">{text}</p> });
     view! {
         <Section title=t!("console-access-who-can-open") hint=admitted(coverage)>{who}</Section>
-        <Section title=t!("console-access-required-level")>{can_meet}<p>{level}</p></Section>
-        {rules(application, false)}
+        <Section title=t!("console-required-level")>{can_meet}<p>{level}</p></Section>
     }
     .into_any()
 }
@@ -109,4 +118,18 @@ fn rules(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {
         </Section>
     };
     Some(section.into_any())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn email_level_gives_the_reason_if_somebody_cannot_meet_it() {
+        let text = |by_level, level| can_meet(LevelCoverage { admitted: 3, by_level, invited: 0 }, level);
+        let explained = "2 of 3 can meet this. The portal itself requires a second factor.";
+        assert_eq!(text([2, 2, 1], 1).as_deref(), Some(explained));
+        assert_eq!(text([2, 2, 1], 2).as_deref(), Some("2 of 3 can meet this."));
+        assert_eq!(text([3, 2, 1], 1).as_deref(), Some("3 of 3 can meet this."));
+    }
 }

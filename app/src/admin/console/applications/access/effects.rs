@@ -5,9 +5,9 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 
 use super::draft::Draft;
-use super::words::{age, announcement, rules_table, upcoming_level, who_tags};
+use super::words::{age, announcement, rules_table, uncounted, who_tags};
 use crate::admin::console::components::{
-    Banner, Column, Empty, Level, Panel, PersonLink, Place, Share, ShareBar, Table, When,
+    Banner, Column, EmptyState, Level, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever,
 };
 use crate::admin::{
     AccountState, AccountSummary, AdminService, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView,
@@ -104,7 +104,7 @@ fn settings(review: &Review) -> Option<AnyView> {
         facts.push((t!("console-access-fresh"), transition(fresh(before), fresh(after))));
     }
     let at_once = (review.raises_level() && !facts.is_empty()).then(|| t!("console-access-others-at-once"));
-    if let Some(upcoming) = upcoming_level(before).filter(|upcoming| Some(upcoming.level) != after.settings.level) {
+    if let Some(upcoming) = before.upcoming_level().filter(|upcoming| Some(upcoming.level) != after.settings.level) {
         facts.push((t!("console-access-cancelled"), announcement(&before.name, upcoming).into_any()));
     }
     let facts: Vec<_> = facts.into_iter().map(|(name, value)| view! { <Fact name>{value}</Fact> }).collect();
@@ -121,15 +121,17 @@ fn readiness(Review { impact, .. }: &Review) -> Option<AnyView> {
     let level = impact.needed_level;
     let share = |series, count, label| Share { series, count, label, hint: None, href: None };
     let shares = vec![
-        share("strong", ready, t!("console-access-ready", count = ready)),
-        share("weak", lacking, t!("console-access-not-ready", count = lacking)),
+        share("strong", ready, t!("console-access-ready")),
+        share("weak", lacking, t!("console-access-not-ready")),
     ];
     let total = ready + lacking;
-    let heading = t!("console-access-readiness", count = ready, total = total);
-    let text = t!("console-access-would-be-asked", count = lacking, level = level);
+    let heading = t_count!("console-access-readiness", count = ready, total = i18n::number(total));
+    let text = t!("console-access-would-be-asked", count = i18n::number(lacking), level = level);
+    let invited = uncounted(impact.invited).map(|text| view! { <p class="hint">{text}</p> });
     let panel = view! {
         <Panel is_padded=true>
             <div class="readiness"><h2>{heading}</h2><p class="quiet">{text}</p><ShareBar shares /></div>
+            {invited}
         </Panel>
     };
     Some(panel.into_any())
@@ -149,7 +151,7 @@ pub fn people(review: &Review, now: Timestamp) -> AnyView {
     if panels.is_empty() && impact.public_urls.is_empty() && !impact.accepts_weaker_proof {
         let title = t!("console-access-nobody-affected");
         let text = t!("console-access-nobody-affected", "text");
-        panels.push(view! { <Panel><Empty icon=IconName::Users title text /></Panel> }.into_any());
+        panels.push(view! { <Panel><EmptyState icon=IconName::Users title text /></Panel> }.into_any());
     }
     let notes = notes(review).into_iter().map(|text| view! { <p class="hint">{text}</p> });
     (panels, notes.collect_view()).into_any()
@@ -161,6 +163,10 @@ fn notes(review: &Review) -> Vec<String> {
     let rules = after.settings.paths.iter().flatten().filter(is_weaker);
     let paths: Vec<&str> = rules.map(|rule| rule.path.as_str()).collect();
     let mut notes = Vec::new();
+    // Otherwise, the readiness says so.
+    if review.impact.needs_stronger_proof && review.impact.need_factor.total == 0 {
+        notes.extend(uncounted(review.impact.invited));
+    }
     if review.raises_level() && !paths.is_empty() {
         notes.push(t!("console-access-weaker-paths", paths = paths.join(", ")));
     }
@@ -172,23 +178,23 @@ fn list(review: &Review, title: String, people: &AffectedPeople, now: Timestamp)
     let row = |person: &AffectedPerson| {
         let account = review.people.iter().find(|account| account.id == person.id)?.clone();
         let is_invited = account.state == AccountState::Invited;
-        let name = account.display_name.unwrap_or(account.user_name);
+        let name = account.name().to_owned();
         Some(vec![
             view! { <PersonLink id=account.id name is_invited /> }.into_any(),
             view! { <bdi class="quiet">{account.address.address}</bdi> }.into_any(),
             view! { <Level level=person.level /> }.into_any(),
-            view! { <span class="quiet"><When at=account.last_used_at now /></span> }.into_any(),
+            view! { <span class="quiet"><TimeOrNever at=account.last_used_at now /></span> }.into_any(),
         ])
     };
     let rows: Vec<_> = people.items.iter().map_while(row).collect();
     let columns = vec![
         Column::new(t!("console-name"), Place::FirstLine),
-        Column::new(t!("console-access-address"), Place::WideOnly),
-        Column::new(t!("console-access-level-today"), Place::SecondLine),
+        Column::new(t!("console-email"), Place::WideOnly),
+        Column::new(t!("console-strongest-method"), Place::SecondLine),
         Column::new(t!("console-access-last-active"), Place::WideOnly),
     ];
     let note = if rows.len() < people.total {
-        t!("console-access-first-of", shown = rows.len(), total = people.total)
+        t!("console-access-first-of", shown = rows.len(), total = i18n::number(people.total))
     } else {
         i18n::number(people.total)
     };

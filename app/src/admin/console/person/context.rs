@@ -5,19 +5,19 @@ use std::sync::Arc;
 use postern_core::factor::{recovery_codes, security_key};
 use postern_core::model::Permission;
 
-use crate::admin::console::components::{Choice, ConsolePage, SCRIPTS, person_url, url};
-use crate::admin::console::{Frame, action_summary, authorize, describe_account, done};
+use crate::admin::console::components::{ConsolePage, NavLink, SCRIPTS, person_url, url};
+use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, require_to_change};
 use crate::admin::person::Person;
 use crate::admin::status_api::Process;
 use crate::admin::{AccountView, AdminRefusal, AdminService, FactorView, Reason, Result};
 use crate::ui::prelude::*;
 
-pub struct Subject {
+pub struct PersonContext {
     pub frame: Frame,
     pub person: Person,
 }
 
-impl Subject {
+impl PersonContext {
     /// Loads the person whom the parameter `id` names.
     pub async fn load(admin: &AdminService, frame: Frame) -> Result<Self> {
         let id = query("id").ok_or(AdminRefusal::NoAccount)?;
@@ -27,12 +27,9 @@ impl Subject {
 
     /// Like [`Self::load`], for a page with a form that needs this permission.
     pub async fn load_to_change(admin: &AdminService, frame: Frame, permission: Permission) -> Result<Self> {
-        let subject = Self::load(admin, frame).await?;
-        if subject.account().role.is_some() {
-            admin.require(Permission::ManageRoles)?;
-        }
-        admin.require(permission)?;
-        Ok(subject)
+        let context = Self::load(admin, frame).await?;
+        require_to_change(admin, context.account().role.is_some(), permission)?;
+        Ok(context)
     }
 
     pub const fn account(&self) -> &AccountView {
@@ -40,12 +37,12 @@ impl Subject {
     }
 
     pub fn name(&self) -> &str {
-        name_of(self.account())
+        self.account().name()
     }
 
     /// Returns whether the operator may use a permission on this person.
     pub fn may(&self, permission: Permission) -> bool {
-        self.frame.has(permission) && (self.account().role.is_none() || self.frame.has(Permission::ManageRoles))
+        self.frame.may_change(self.account().role.is_some(), permission)
     }
 
     pub fn has_reason(&self, is_match: impl Fn(&Reason) -> bool) -> bool {
@@ -85,31 +82,30 @@ impl Subject {
         vec![("id", self.account().id.clone())]
     }
 
-    /// Returns what was entered in a field of a refused form, or else `current`.
-    pub fn entered(&self, form: &str, field: &str, current: &str) -> String {
-        let flash = &self.frame.flash;
-        flash.echoed(field).filter(|_| flash.is_from(form)).unwrap_or(current).to_owned()
-    }
-
     pub fn is_refused(&self, form: &str) -> bool {
         self.frame.flash.is_from(form) && self.frame.flash.refusal_as::<AdminRefusal>().is_some()
     }
 
     /// Renders a page below the person's own. Its second line is what they cannot choose freely.
-    pub fn subpage(&self, title: String, content: AnyView) -> AnyView {
+    pub fn subpage(&self, title: String, content: AnyView) -> Subpage {
         let frame = self.frame.clone();
-        let parents = vec![Choice::new(self.name(), self.back())];
+        let parents = vec![NavLink::new(self.name(), self.back())];
         let lede = view! { <bdi>{describe_account(self.account())}</bdi> }.into_any();
-        view! { <ConsolePage frame title parents lede>{content}</ConsolePage> }.into_any()
-    }
-
-    pub fn reply(&self, view: AnyView) -> Reply {
-        Reply::page(self.name(), SCRIPTS, view)
+        let view = view! { <ConsolePage frame title=title.clone() parents lede>{content}</ConsolePage> }.into_any();
+        Subpage { title, view }
     }
 }
 
-pub fn name_of(account: &AccountView) -> &str {
-    account.display_name.as_deref().unwrap_or(&account.user_name)
+/// A page below the person's own.
+pub struct Subpage {
+    pub title: String,
+    pub view: AnyView,
+}
+
+impl Subpage {
+    pub fn into_reply(self) -> Reply {
+        Reply::page(self.title, SCRIPTS, self.view)
+    }
 }
 
 pub fn is_key(factor: &FactorView) -> bool {
@@ -134,20 +130,4 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
     let account = authorize().await?.account(&id.text()).await?;
     Ok((action_summary(action).detail(t!("console-person"), describe_account(&account)), account))
-}
-
-/// Renders a link in the header of a panel or a section.
-pub fn quiet_link(label: String, href: String) -> AnyView {
-    view! { <ButtonLink label href kind=Kind::Quiet /> }.into_any()
-}
-
-/// Like [`quiet_link`], with the title of the section for those who hear the label alone.
-pub fn section_link(label: String, section: &str, href: String) -> AnyView {
-    let described = format!("{label}: {section}");
-    view! { <ButtonLink label href described kind=Kind::Quiet /> }.into_any()
-}
-
-/// Joins short statements on one line.
-pub fn in_one_line(facts: impl IntoIterator<Item = AnyView>) -> AnyView {
-    facts.into_iter().enumerate().map(|(index, fact)| ((index > 0).then_some(" · "), fact)).collect_view().into_any()
 }

@@ -1,0 +1,67 @@
+//! The formats of [`AuditEvent::detail`](super::AuditEvent::detail) that are read back, each with its parser. Stored
+//! events keep them, so they must not change.
+
+use postern_core::model::GroupName;
+
+const LEVEL_PREFIX: &str = "level ";
+/// The name of a group cannot contain a space.
+const RENAMING_SEPARATOR: &str = " to ";
+const EXPIRED: &str = "retention";
+
+/// Describes the new level of an application, as one of its changed settings.
+pub fn new_level(level: u8) -> String {
+    format!("{LEVEL_PREFIX}{level}")
+}
+
+/// Returns the new level of an application, if nothing else was changed with it.
+pub fn parse_new_level(detail: &str) -> Option<u8> {
+    detail.strip_prefix(LEVEL_PREFIX)?.parse().ok()
+}
+
+pub fn renaming(old: &GroupName, new: &GroupName) -> String {
+    format!("{old}{RENAMING_SEPARATOR}{new}")
+}
+
+/// Returns the old and the new name of a group.
+pub fn parse_renaming(detail: &str) -> Option<(&str, &str)> {
+    detail.split_once(RENAMING_SEPARATOR)
+}
+
+/// Describes the events of a class that were dropped: for their age if `is_expiry`, and else for lack of space.
+pub(super) fn dropped_events(count: u64, class: &str, is_expiry: bool) -> String {
+    let reason = if is_expiry { EXPIRED } else { "lack of space" };
+    format!("{count} events of {class}: {reason}")
+}
+
+/// Returns whether events were dropped for their age.
+pub fn is_expiry(detail: &str) -> bool {
+    detail.ends_with(EXPIRED)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn level_is_read_back_unless_other_settings_follow() {
+        assert_eq!(new_level(3), "level 3");
+        assert_eq!(parse_new_level(&new_level(3)), Some(3));
+        assert_eq!(parse_new_level("level 3, who"), None);
+    }
+
+    #[test]
+    fn renaming_is_read_back_even_if_a_group_is_named_like_the_separator() {
+        let detail = renaming(&"to".parse().expect("a name"), &"staff".parse().expect("a name"));
+        assert_eq!(detail, "to to staff");
+        assert_eq!(parse_renaming(&detail), Some(("to", "staff")));
+        assert_eq!(parse_renaming("staff"), None);
+    }
+
+    #[test]
+    fn reason_for_dropping_events_is_read_back() {
+        assert_eq!(dropped_events(5, "sign-ins", true), "5 events of sign-ins: retention");
+        for expected in [true, false] {
+            assert_eq!(is_expiry(&dropped_events(5, "sign-ins", expected)), expected);
+        }
+    }
+}
