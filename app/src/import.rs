@@ -1,6 +1,7 @@
 //! Reads the files that operators import, and names what is wrong with them.
 
 use csv::{Position, ReaderBuilder, StringRecord, Trim};
+use postern_core::model::typed_text::overrides_direction;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -49,9 +50,9 @@ pub(crate) fn invalid(field: &str) -> String {
     t!("import-invalid-value", field = field)
 }
 
-/// Shortens a name from a file, and removes control characters from it.
+/// Shortens a name from a file, and removes control characters and overrides of the text direction from it.
 pub(crate) fn quoted(name: &str) -> String {
-    name.chars().filter(|c| !c.is_control()).take(MAX_QUOTED_CHARS).collect()
+    name.chars().filter(|&c| !c.is_control() && !overrides_direction(c)).take(MAX_QUOTED_CHARS).collect()
 }
 
 fn line_name(line: usize) -> String {
@@ -250,6 +251,11 @@ mod tests {
         table
             .and_then(|table| table.convert(number))
             .map_err(|problems| problems.iter().map(ToString::to_string).collect())
+    }
+
+    #[test]
+    fn quoted_name_cannot_reverse_the_text_after_it() {
+        assert_eq!(quoted("ada\u{202e}@example.org\n"), "ada@example.org");
     }
 
     #[test]
