@@ -168,7 +168,7 @@ impl<R: FlashRefusal> From<R> for FlashMessage {
 const MAX_ECHO_LEN: usize = 254;
 
 /// Maximum number of echoed field values.
-pub(crate) const MAX_ECHOED_VALUES: usize = 16;
+pub(super) const MAX_ECHOED_VALUES: usize = 16;
 
 /// How many bytes of multi-line values are echoed in full, all together.
 const MAX_LIST_BYTES: usize = 4096;

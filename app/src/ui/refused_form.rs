@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use url::form_urlencoded;
 
 use super::components::TOKEN_FIELD;
-use super::flash::{EchoedFields, truncate_fields};
+use super::flash::{EchoedFields, MAX_ECHOED_VALUES, truncate_fields};
 use super::path::Page;
 
 /// A rejected form submission, with the fields that are safe to echo.
@@ -78,6 +78,11 @@ impl RefusedForm {
     /// Returns a field's submitted value, for repopulating the form.
     pub fn echoed(&self, field: &str) -> Option<&str> {
         self.echoed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+
+    /// Returns whether the form may have had more values than are echoed.
+    pub(super) fn may_lack_values(&self) -> bool {
+        !self.has_all_fields && self.echoed.len() == MAX_ECHOED_VALUES
     }
 
     /// Returns the fields with which the form is resubmitted. Empty ones are left out, because a list of checkboxes that

@@ -527,9 +527,12 @@ impl Endpoint<FormHandler> {
         }
     }
 
-    /// Returns `None` if the form has no summary, or names something that does not exist or that the session cannot
-    /// see.
+    /// Returns `None` if the form has no summary, has too many values to describe it in full, or names something that
+    /// does not exist or that the session cannot see.
     async fn summarize(&self, form: &RefusedForm) -> Result<Option<ActionSummary>, InternalError> {
+        if form.may_lack_values() {
+            return Ok(None);
+        }
         let summary = self.handler.summarize.as_ref().and_then(|summarize| summarize(form.echoed_body().as_bytes()));
         let Some(summary) = summary else { return Ok(None) };
         match summary.await {

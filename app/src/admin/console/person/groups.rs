@@ -8,7 +8,6 @@ use crate::admin::console::components::{FormPanel, GroupPicker};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
 use crate::admin::{AdminRefusal, AdminService, GroupView, Result};
-use crate::ui::flash::MAX_ECHOED_VALUES;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonGroups;
@@ -67,10 +66,6 @@ async fn set_groups(
 }
 
 async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
-    // With the id, these may be all the values that were kept, and then the difference would be wrong.
-    if 1 + form.group.len() + form.shown.len() >= MAX_ECHOED_VALUES {
-        return Err(AdminRefusal::TooMany.into());
-    }
     let (mut summary, _) = summarize(&form.id, t!("console-person-set-groups")).await?;
     let join = difference(&form.group, &form.shown)?;
     let leave = difference(&form.shown, &form.group)?;

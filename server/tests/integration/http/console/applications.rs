@@ -346,6 +346,18 @@ async fn step_up_describes_a_new_application_in_words() {
 }
 
 #[tokio::test]
+async fn step_up_has_no_summary_if_it_could_name_only_some_of_the_groups() {
+    let (app, mut browser) = console().await;
+    app.advance(STALE_SECS);
+    let mut fields = vec![("name", "Wiki"), ("redirect_uris", CALLBACK), ("level", "2")];
+    fields.extend([("group", "staff"); 15]);
+    let interrupted = browser.post_form(ADD_OPENID, &fields).await;
+    let challenge = browser.follow(interrupted).await;
+    assert!(challenge.has_form("/forms/step-up/security-key"));
+    assert_eq!(challenge.texts(".action-summary").concat(), "");
+}
+
+#[tokio::test]
 async fn application_without_a_checked_group_is_added_after_a_step_up() {
     let app = TestApp::open(Backend::Embedded).await;
     let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
