@@ -250,7 +250,7 @@ async fn link_to_a_person_still_names_them_after_signing_in_and_verifying_a_key(
     let options = browser.post_form("/forms/sign-in/key-options", &[]).await.expect(200);
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
     let page = browser.submit(&challenge, "/forms/sign-in/security-key", &[("answer", &answer)]).await;
-    assert_eq!(page.path, PAGE);
+    page.page(200, "grace.hopper");
 }
 
 #[tokio::test]
