@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use postern_core::engine::{InternalError, Paged, Transaction};
-use postern_core::factor::email_code;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{AssignedToken, Network, Secret, User, UserId};
 use postern_core::port::{WorkOrder, WorkPriority};
 
 use super::error::{AdminRefusal, Result};
+use super::inspect::second_factors;
 use super::service::{AccountRef, AdminService, Change, account_mut};
 use super::views::{HardwareTokenView, TokenImportReport};
 use crate::audit::Action;
@@ -71,7 +71,6 @@ impl TokenAssignee {
     fn new(id: UserId, user: &User, serial: &str) -> Option<Self> {
         let account = user.account.as_ref()?;
         let token = account.hardware_tokens.iter().find(|token| token.serial == serial)?;
-        let mut others = user.factors.iter().filter(|factor| factor.id != token.factor);
         Some(Self {
             id: id.to_string(),
             user_name: account.user_name.to_string(),
@@ -79,7 +78,7 @@ impl TokenAssignee {
             is_invited: user.is_invited(),
             has_role: user.role().is_some(),
             has_confirmed: user.any_factor(token.factor).is_some(),
-            has_other_factor: others.any(|factor| factor.confirmed_at.is_some() && factor.kind != email_code::KIND),
+            has_other_factor: second_factors(user).any(|factor| factor.id != token.factor),
         })
     }
 }

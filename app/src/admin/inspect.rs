@@ -96,7 +96,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the operator may not read accounts.
-    pub async fn summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
+    pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
         self.require(ReadAccounts)?;
         let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
         Ok(self.load_summaries(&ids, self.registry.current().await?.groups()).await?)

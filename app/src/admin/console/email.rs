@@ -77,16 +77,23 @@ const fn appearance(status: EmailStatus) -> (Tone, IconName) {
     }
 }
 
+/// Says when an email was sent, relative to `now` if that was recently.
+pub fn describe_sent(at: Timestamp, now: Timestamp) -> String {
+    match time::ago(at, now) {
+        Some(ago) => t!("console-email-sent-ago", ago = ago),
+        None => t!("console-email-sent-on", day = time::day(at)),
+    }
+}
+
 /// One line for a list, such as "Sent 5 minutes ago" or "Rejected: 550 5.1.1 no such user".
 #[component]
 pub fn LastEmailStatus(last_email: LastEmail, now: Timestamp) -> impl IntoView {
     let at = last_email.at.parse().unwrap_or(now);
-    let text = match (last_email.status, time::ago(at, now)) {
-        (EmailStatus::Sent, Some(ago)) => t!("console-email-sent-ago", ago = ago),
-        (EmailStatus::Sent, None) => t!("console-email-sent-on", day = time::day(at)),
-        (EmailStatus::Waiting, _) => t!("console-email-waiting"),
-        (EmailStatus::Rejected, _) => t!("console-email-rejected", reply = last_email.reply.unwrap_or_default()),
-        (EmailStatus::Expired, _) => t!("console-email-expired"),
+    let text = match last_email.status {
+        EmailStatus::Sent => describe_sent(at, now),
+        EmailStatus::Waiting => t!("console-email-waiting"),
+        EmailStatus::Rejected => t!("console-email-rejected", reply = last_email.reply.unwrap_or_default()),
+        EmailStatus::Expired => t!("console-email-expired"),
     };
     let (tone, icon) = appearance(last_email.status);
     view! { <span class="email-status"><Status tone icon text /></span> }.into_any()

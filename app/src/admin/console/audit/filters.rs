@@ -157,7 +157,7 @@ impl Period {
 
 /// Returns the row of filters. `total_people` may be more than `choices` has.
 pub fn filter_form(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> AnyView {
-    let lists = lists(filters, choices, total_people).map(FilterList::view);
+    let lists = filter_lists(filters, choices, total_people).map(FilterList::view);
     let clear = (!filters.is_empty()).then(
         || view! { <ButtonLink label=t!("console-audit-clear") href=Page::AdminAudit.path() kind=Kind::Quiet /> },
     );
@@ -189,7 +189,7 @@ fn search_field(value: String) -> AnyView {
     .into_any()
 }
 
-fn lists(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> [FilterList<'_>; 4] {
+fn filter_lists(filters: &AuditFilters, choices: AuditChoices, total_people: usize) -> [FilterList<'_>; 4] {
     let periods = Period::ALL.map(|period| (period.name().to_owned(), period.label()));
     let hint = (choices.people.len() < total_people).then(|| t!("console-audit-search-for-others"));
     let people = choices.people.into_iter().map(|person| match person.display_name {

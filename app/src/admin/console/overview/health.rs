@@ -4,6 +4,7 @@ use postern_core::model::Timestamp;
 
 use super::Report;
 use crate::admin::console::components::Panel;
+use crate::admin::console::email::describe_sent;
 use crate::admin::console::health::{Health, status};
 use crate::admin::status_api::BackupStatus;
 use crate::i18n::time;
@@ -22,13 +23,7 @@ pub fn panel(report: &Report, now: Timestamp) -> AnyView {
 
 fn email(health: &Health, now: Timestamp) -> AnyView {
     match health.mail.last_sent_at {
-        Some(at) if health.mail_failure.is_none() => {
-            let text = match time::ago(at, now) {
-                Some(ago) => t!("console-email-sent-ago", ago = ago),
-                None => t!("console-email-sent-on", day = time::day(at)),
-            };
-            status(Tone::Positive, text)
-        }
+        Some(at) if health.mail_failure.is_none() => status(Tone::Positive, describe_sent(at, now)),
         _ => health.mail_status(),
     }
 }

@@ -67,7 +67,7 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     };
     let address = field(field!(Invite.address), t!("console-email-address"), Presence::Required);
     let name = field(field!(Invite.name), t!("console-invite-name"), Presence::Optional);
-    let grants = frame.has(ManageAccounts).then(|| grants(&frame, groups));
+    let grants = frame.has(ManageAccounts).then(|| group_and_user_name_fields(&frame, groups));
     let language = language_field(&frame);
     let side = alternatives(&frame);
     view! {
@@ -93,7 +93,7 @@ fn is_refused(frame: &Frame, name: &str) -> bool {
 }
 
 /// The fields for what applications trust.
-fn grants(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
+fn group_and_user_name_fields(frame: &Frame, groups: Vec<GroupView>) -> AnyView {
     let chosen: Vec<String> = frame.flash.echoed_values(field!(Invite.groups)).map(str::to_owned).collect();
     view! {
         <GroupPicker name=field!(Invite.groups) legend=t!("console-groups") groups chosen />

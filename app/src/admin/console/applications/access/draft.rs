@@ -199,7 +199,7 @@ impl Draft {
         for position in &self.keep {
             who.push(saved.get(*position).ok_or_else(|| AdminRefusal::invalid("keep"))?.clone());
         }
-        let people = admin.summaries(&self.person).await?;
+        let people = admin.account_summaries(&self.person).await?;
         if people.len() < self.person.len() {
             return Err(AdminRefusal::NoAccount.into());
         }

@@ -40,7 +40,7 @@ impl Review {
         let lists = [&impact.lose_access, &impact.need_factor, &impact.gain_access, &impact.may_need_email_code];
         let shown = lists.into_iter().flat_map(|people| people.items.iter().take(MAX_SHOWN));
         let ids: Vec<String> = shown.map(|person| person.id.clone()).collect();
-        let people = admin.summaries(&ids).await?;
+        let people = admin.account_summaries(&ids).await?;
         Ok(Self { draft: draft.clone(), before: before.clone(), after: application, impact, digest, people })
     }
 

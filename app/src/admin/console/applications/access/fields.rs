@@ -67,7 +67,7 @@ impl Candidates {
             "" => None,
             search => Some(find_people(admin, search).await?),
         };
-        Ok(Self { groups: admin.groups().await?, added: admin.summaries(&draft.person).await?, found })
+        Ok(Self { groups: admin.groups().await?, added: admin.account_summaries(&draft.person).await?, found })
     }
 }
 
