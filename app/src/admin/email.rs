@@ -48,9 +48,10 @@ impl AdminService {
     ///
     /// Fails if the operator may not read accounts.
     pub async fn rejected_invitations(&self) -> Result<RejectedInvitations> {
+        self.require(ReadAccounts)?;
         let query = AccountQuery { status: Some(AccountStatus::Rejected.name().to_owned()), ..AccountQuery::default() };
-        let page = self.accounts(&query, None).await?;
-        Ok(RejectedInvitations { count: page.total, first: page.items.into_iter().take(MAX_NAMED).collect() })
+        let page = self.find_people(&query, None, MAX_NAMED).await?;
+        Ok(RejectedInvitations { count: page.total, first: self.load_summaries(&page.ids).await? })
     }
 
     /// Returns when the mail server last accepted an email, and a test email.

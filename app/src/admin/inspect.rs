@@ -85,9 +85,8 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn accounts(&self, query: &AccountQuery, cursor: Option<String>) -> Result<AccountPage> {
         self.require(ReadAccounts)?;
-        let catalog = self.registry.current().await?;
         let page = self.find_people(query, cursor, PAGE_SIZE).await?;
-        let items = self.load_summaries(&page.ids, catalog.groups()).await?;
+        let items = self.load_summaries(&page.ids).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
     }
 
@@ -99,14 +98,25 @@ impl AdminService {
     pub async fn account_summaries(&self, ids: &[String]) -> Result<Vec<AccountSummary>> {
         self.require(ReadAccounts)?;
         let ids: Vec<UserId> = ids.iter().filter_map(|id| id.parse().ok()).collect();
-        Ok(self.load_summaries(&ids, self.registry.current().await?.groups()).await?)
+        Ok(self.load_summaries(&ids).await?)
     }
 
-    async fn load_summaries(&self, ids: &[UserId], groups: &Groups) -> Result<Vec<AccountSummary>, InternalError> {
-        let mut items = Vec::new();
+    pub(super) async fn load_summaries(&self, ids: &[UserId]) -> Result<Vec<AccountSummary>, InternalError> {
+        Ok(self.load_with_summaries(ids).await?.into_iter().map(|(_, summary)| summary).collect())
+    }
+
+    /// Returns each account with its summary, skipping missing and corrupt ones. The caller checks the permission.
+    pub(super) async fn load_with_summaries(
+        &self,
+        ids: &[UserId],
+    ) -> Result<Vec<(FoundAccount, AccountSummary)>, InternalError> {
+        let catalog = self.registry.current().await?;
         let accounts = self.repository.load_accounts(ids).await?;
-        for (found, last_email) in accounts.iter().zip(self.repository.last_emails(&accounts).await?) {
-            items.extend(InternalError::skip_unreadable(self.summarize(found, last_email, groups))?);
+        let last_emails = self.repository.last_emails(&accounts).await?;
+        let mut items = Vec::new();
+        for (found, last_email) in accounts.into_iter().zip(last_emails) {
+            let summary = InternalError::skip_unreadable(self.summarize(&found, last_email, catalog.groups()))?;
+            items.extend(summary.map(|summary| (found, summary)));
         }
         Ok(items)
     }
@@ -128,7 +138,7 @@ impl AdminService {
     }
 
     /// Returns the summary of an account; `None` for an anonymous user.
-    pub(super) fn summarize(
+    fn summarize(
         &self,
         FoundAccount { id, user }: &FoundAccount,
         last_email: Option<EmailRecord>,
@@ -163,11 +173,15 @@ impl AdminService {
     /// Fails if the operator may not read accounts, or if no account or more than one matches.
     pub async fn account(&self, account: AccountRef<'_>) -> Result<AccountView> {
         self.require(ReadAccounts)?;
-        let found = self.find_account(account).await?;
+        self.account_view(&self.find_account(account).await?).await
+    }
+
+    /// Returns the details of an account that is loaded already. The caller checks the operator's permission.
+    pub(super) async fn account_view(&self, found: &FoundAccount) -> Result<AccountView> {
         let now = self.backend.now();
         let catalog = self.registry.refresh().await?;
-        let last_email = self.repository.last_emails(std::slice::from_ref(&found)).await?.pop().flatten();
-        let summary = self.summarize(&found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
+        let last_email = self.repository.last_emails(std::slice::from_ref(found)).await?.pop().flatten();
+        let summary = self.summarize(found, last_email, catalog.groups())?.ok_or(AdminRefusal::NoAccount)?;
         let user = &found.user;
         let factors =
             second_factors(user).chain(user.suspended()).map(|record| factor(user, record, self.is_command_line()));

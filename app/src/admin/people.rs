@@ -85,15 +85,10 @@ impl AdminService {
     }
 
     async fn load_people(&self, ids: &[UserId]) -> Result<Vec<ListedPerson>, InternalError> {
-        let catalog = self.registry.current().await?;
-        let accounts = self.repository.load_accounts(ids).await?;
-        let last_emails = self.repository.last_emails(&accounts).await?;
-        let mut people = Vec::new();
-        for (found, last_email) in accounts.iter().zip(last_emails) {
-            let summary = InternalError::skip_unreadable(self.summarize(found, last_email, catalog.groups()))?;
-            people.extend(summary.map(|summary| ListedPerson::new(summary, found, self.applicable_actions(found))));
-        }
-        Ok(people)
+        let accounts = self.load_with_summaries(ids).await?.into_iter();
+        Ok(accounts
+            .map(|(found, summary)| ListedPerson::new(summary, &found, self.applicable_actions(&found)))
+            .collect())
     }
 }
 

@@ -50,7 +50,7 @@ impl AdminService {
         let found = self.find_account(account).await?;
         let user = &found.user;
         let now = self.backend.now();
-        let account = self.account(&found.id).await?;
+        let account = self.account_view(&found).await?;
         let activity = self.activity.list(found.id, now).await?;
         let circumstances = Circumstances { network: last_network(&activity), mail_failure };
         let catalog = self.registry.current().await?;
