@@ -215,6 +215,9 @@ session-level-1 = Stufe 1 von 3: nur E-Mail.
 session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
 session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
 session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
+level-email = E-Mail-Code
+level-second-factor = Zweiter Faktor
+level-passkey = Passkey
 
 ## Factors
 
@@ -2413,9 +2416,6 @@ console-never = Nie
 console-copy = Kopieren: { $name }
 console-copied = Kopiert
 console-not-copied = Nicht kopiert. Markieren Sie den Text.
-console-level-email = E-Mail-Code
-console-level-second-factor = Zweiter Faktor
-console-level-passkey = Passkey
 console-email = E-Mail
 console-email-address = E-Mail-Adresse
 console-person = Person

@@ -223,6 +223,9 @@ session-level-1 = Level 1 of 3: email only.
 session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
 session-level-3 = Level 3 of 3: email and a security key, or a passkey.
 session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a security key. Applications can require a minimum level.
+level-email = Email code
+level-second-factor = Second factor
+level-passkey = Passkey
 
 ## Factors
 
@@ -2427,9 +2430,6 @@ console-never = Never
 console-copy = Copy: { $name }
 console-copied = Copied
 console-not-copied = Not copied. Select the text.
-console-level-email = Email code
-console-level-second-factor = Second factor
-console-level-passkey = Passkey
 console-email = Email
 console-email-address = Email address
 console-person = Person

@@ -223,6 +223,9 @@ session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
 session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
 session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
 session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé de sécurité. Les applications peuvent exiger un niveau minimal.
+level-email = Code par e-mail
+level-second-factor = Second facteur
+level-passkey = Clé d’accès
 
 ## Factors
 
@@ -2426,9 +2429,6 @@ console-never = Jamais
 console-copy = Copier : { $name }
 console-copied = Copié
 console-not-copied = Non copié. Sélectionnez le texte.
-console-level-email = Code par e-mail
-console-level-second-factor = Second facteur
-console-level-passkey = Clé d’accès
 console-email = E-mail
 console-email-address = Adresse e-mail
 console-person = Personne

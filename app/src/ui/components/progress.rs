@@ -189,7 +189,7 @@ fn SessionPanel(session: SessionView) -> impl IntoView {
                 value=session.expires_in_secs.to_string()
                 data-drain=""
             ></progress>
-            <p class="level">{level_text(session.level)}</p>
+            <p>{level_text(session.level)}</p>
             <p>{t!("session-level-meaning")}</p>
             {end_button(session.has_factors)}
         </section>
@@ -208,7 +208,7 @@ pub fn SessionFooter(session: SessionView, start_over: Option<&'static str>) -> 
     view! {
         <section class="session-foot" aria-label=t!("session-label")>
             <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
-            <p class="level">{level_text(session.level)}</p>
+            <p>{level_text(session.level)}</p>
             <div class="session-exits">{start_over} {end_button(session.has_factors)}</div>
             <p class="level-meaning">{t!("session-level-meaning")}</p>
         </section>
@@ -222,7 +222,7 @@ fn account_session_view(class: &'static str, address: String, level: u8) -> AnyV
         <section class=class aria-label=t!("session-account-label")>
             <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
             // Account recovery sessions have no assurance level yet.
-            {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
+            {(level > 0).then(|| view! { <p>{level_text(level)}</p> })}
             <ButtonForm action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
         </section>
     }

@@ -5,8 +5,8 @@ use postern_core::model::Permission::ManageAccounts;
 use super::access::who_tags;
 use super::page::{address, kind_name, source_name};
 use crate::admin::console::components::{
-    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, Level, NavLink, Place, SCRIPTS, Search,
-    TimeOrNever, paged_table, requested_offset, url,
+    ApplicationLink, Chips, Column, ConsolePage, EmptyState, Filters, NavLink, Place, SCRIPTS, Search, TimeOrNever,
+    paged_table, requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminService, ApplicationView, ConnectionKind, Result};

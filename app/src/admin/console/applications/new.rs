@@ -8,7 +8,7 @@ use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::admin::application_profile::ConnectionSettings;
 use crate::admin::console::components::{
-    Banner, ConsolePage, Fieldset, FormPanel, Item, Items, NavLink, Panel, RadioCard, SCRIPTS, level_name,
+    Banner, ConsolePage, Fieldset, FormPanel, Item, Items, NavLink, Panel, RadioCard, SCRIPTS,
 };
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
 use crate::admin::operation::parse;

@@ -4,7 +4,7 @@ use super::page::Tab;
 use crate::admin::ApplicationView;
 use crate::admin::application_profile::{AdmittedPeople, AdmittedPerson};
 use crate::admin::console::components::{
-    AccessStatus, Column, EmptyState, Filters, Level, NavLink, Pager, PersonLink, Place, Search, Status, Table,
+    AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
     describe_verdict, range_summary, url,
 };
 use crate::ui::prelude::*;

@@ -5,7 +5,7 @@ use postern_core::model::Timestamp;
 use super::category::mark;
 use super::sentence::sentence;
 use crate::admin::AuditEntry;
-use crate::admin::console::components::{EmptyState, level_name, url};
+use crate::admin::console::components::{EmptyState, url};
 use crate::audit::epoch_day;
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;

@@ -6,7 +6,7 @@
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::FactorKind;
 
-use crate::admin::console::components::{application_url, level_name, person_url};
+use crate::admin::console::components::{application_url, person_url};
 use crate::admin::{AuditEntry, NamedPerson};
 use crate::audit::detail::{is_expiry, parse_new_level, parse_renaming};
 use crate::audit::{Action, ActorKind, AuditEvent};

@@ -1,7 +1,6 @@
 //! Small things that stand in a line of text or in a cell.
 
 use postern_core::model::Timestamp;
-use postern_core::rules::level;
 
 use super::urls::{application_url, person_url};
 use crate::admin::AccountState;
@@ -44,26 +43,6 @@ pub fn AccountStateBadge(
     } else {
         view! { <Badge text tone /> }.into_any()
     }
-}
-
-/// Returns the name of a level, 1 to 3.
-pub fn level_name(level: u8) -> String {
-    match level {
-        ..=level::EMAIL_CODE => t!("console-level-email"),
-        level::SECOND_FACTOR => t!("console-level-second-factor"),
-        _ => t!("console-level-passkey"),
-    }
-}
-
-/// A level, 1 to 3, as bars and by name.
-#[component]
-pub fn Level(level: u8) -> impl IntoView {
-    view! { <span class="status"><LevelBars level />{level_name(level)}</span> }.into_any()
-}
-
-#[component]
-pub fn LevelBars(level: u8) -> impl IntoView {
-    view! { <span class="level" data-level=level aria-hidden="true"><i></i><i></i><i></i></span> }.into_any()
 }
 
 /// A person's avatar and name, as a link to their page.

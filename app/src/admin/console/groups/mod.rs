@@ -10,7 +10,7 @@ pub mod samples;
 
 use postern_core::model::GroupName;
 
-use super::components::{ApplicationLink, Item, Items, NavLink, group_url, level_name};
+use super::components::{ApplicationLink, Item, Items, NavLink, group_url};
 use crate::admin::console::requested_id;
 use crate::admin::{AccountPage, AccountQuery, AdminService, GroupApplication, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;

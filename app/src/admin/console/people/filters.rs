@@ -5,7 +5,7 @@ use postern_core::rules::level;
 use super::export;
 use super::list_query::ListQuery;
 use crate::admin::GroupView;
-use crate::admin::console::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger, level_name};
+use crate::admin::console::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger};
 use crate::ui::prelude::*;
 use crate::users::{AccountOrder, AccountSort, AccountStatus, StatusCounts};
 

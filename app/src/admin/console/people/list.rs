@@ -8,8 +8,8 @@ use super::list_query::ListQuery;
 use super::selection::{self, Preselection};
 use super::{bulk_texts, export};
 use crate::admin::console::components::{
-    AccountStateBadge, Banner, Column, ConsolePage, Direction, EmptyState, Level, Menu, NavLink, Pager, PersonLink,
-    Place, SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
+    AccountStateBadge, Banner, Column, ConsolePage, Direction, EmptyState, Menu, NavLink, Pager, PersonLink, Place,
+    SCRIPTS, Status, Table, Trigger, names_in_cell, person_url,
 };
 use crate::admin::console::email::LastEmailStatus;
 use crate::admin::console::{Frame, load, query_string};

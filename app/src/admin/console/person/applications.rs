@@ -2,7 +2,7 @@
 
 use super::context::PersonContext;
 use crate::admin::console::components::{
-    AccessStatus, ApplicationLink, Banner, Column, EmptyLine, EmptyState, Hidden, Level, Panel, Place, Status, Table,
+    AccessStatus, ApplicationLink, Banner, Column, EmptyLine, EmptyState, Hidden, Panel, Place, Status, Table,
     describe_verdict, quiet_link, section_link,
 };
 use crate::applications::{AccessVerdict, ApplicationAccess};

@@ -9,7 +9,7 @@ use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields}
 use super::{back_to, load_draft};
 use crate::admin::console::applications::page::{can_change, parents};
 use crate::admin::console::components::{
-    CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url, level_name,
+    CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};

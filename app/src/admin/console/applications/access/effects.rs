@@ -7,7 +7,7 @@ use postern_core::model::Timestamp;
 use super::draft::Draft;
 use super::words::{age, announcement, rules_table, uncounted, who_tags};
 use crate::admin::console::components::{
-    Banner, Column, EmptyState, Level, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever,
+    Banner, Column, EmptyState, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever,
 };
 use crate::admin::{
     AccountState, AccountSummary, AdminService, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView,

@@ -8,7 +8,7 @@ use postern_core::rules::sign_up::AllowListEntry;
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{Entry, age};
 use crate::admin::console::components::{
-    CheckboxChip, Fieldset, GroupPicker, Hidden, LevelBars, PersonPicker, RadioCard, Select, find_people, level_name,
+    CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Select, find_people,
 };
 use crate::admin::{AccountPage, AccountSummary, AdminRefusal, AdminService, ApplicationView, GroupView, Result};
 use crate::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField};

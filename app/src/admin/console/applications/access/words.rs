@@ -4,7 +4,7 @@ use std::fmt;
 use std::time::Duration;
 
 use crate::admin::ApplicationView;
-use crate::admin::console::components::{Column, Level, Place, Table, Tags, url};
+use crate::admin::console::components::{Column, Place, Table, Tags, url};
 use crate::applications::{PathRuleFields, UpcomingLevel};
 use crate::i18n::time;
 use crate::ui::prelude::*;
