@@ -310,7 +310,7 @@ impl Config {
     pub fn exposed_secret_files(&self) -> BTreeSet<PathBuf> {
         let configured = SETTINGS.iter().filter_map(|setting| match self.raw.get(setting.name.as_str())? {
             (path, _) if setting.file_for.is_some() => Some(PathBuf::from(path.expose().trim())),
-            (_, Source::File { path, .. }) if setting.secrecy != Secrecy::Public => Some(path.clone()),
+            (_, Source::File { path, .. }) if self.is_inline_secret(setting) => Some(path.clone()),
             _ => None,
         });
         configured
@@ -322,6 +322,11 @@ impl Config {
             .filter(|path| !path.starts_with("/run/credentials"))
             .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))
             .collect()
+    }
+
+    /// Returns whether a setting is confidential, and was not read from the file that its `_file` setting names.
+    fn is_inline_secret(&self, setting: &Setting) -> bool {
+        setting.secrecy != Secrecy::Public && !self.raw.contains_key(format!("{}_file", setting.name).as_str())
     }
 
     /// Returns the names of the settings whose values differ in `other`.

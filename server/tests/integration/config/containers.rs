@@ -126,6 +126,19 @@ fn secret_files_readable_by_others_are_reported() {
 }
 
 #[test]
+fn configuration_that_only_names_a_secret_file_is_not_reported() {
+    use std::os::unix::fs::PermissionsExt as _;
+    let dir = TestDir::new();
+    let key = dir.file("key", KEY);
+    let settings = dir.file("p.toml", &format!("master_key_file = '{}'\n", key.display()));
+    for path in [&key, &settings] {
+        std::fs::set_permissions(path, std::fs::Permissions::from_mode(0o640)).expect("permissions are set");
+    }
+    let sources = ConfigSources { file: Some(settings), ..variables(&[]) };
+    assert_eq!(Config::load(&sources).expect("a valid configuration").exposed_secret_files(), [key].into());
+}
+
+#[test]
 fn empty_and_short_secrets_are_rejected() {
     for name in
         ["POSTERN_CLIENTS_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_MASTER_KEY_FILE", "POSTERN_ADMIN_PASSWORD_HASH"]
