@@ -3461,6 +3461,7 @@ console-event-secret-removed = { $actor } hat das bisherige Client-Secret von { 
 console-event-secret-replaced = { $actor } hat das Client-Secret von { $application } ersetzt.
 console-event-events-expired = Ereignisse wurden am Ende ihrer Aufbewahrungsfrist aus dem Audit-Protokoll gelöscht.
 console-event-events-dropped = Alte Ereignisse wurden aus Platzmangel aus dem Audit-Protokoll gelöscht.
+console-event-sample-reset = Die Beispielfirma wurde zurückgesetzt, und ihr Verlauf wurde aus dem Audit-Protokoll gelöscht.
 console-event-audit-exported = { $actor } hat Ereignisse aus dem Audit-Protokoll exportiert.
 console-event-command-run = { $actor } hat den Befehl { $name } ausgeführt.
 console-event-factor-added = { $actor } hat die Anmeldemethode { $name } hinzugefügt.

@@ -3475,6 +3475,7 @@ console-event-secret-removed = { $actor } removed the previous client secret of 
 console-event-secret-replaced = { $actor } replaced the client secret of { $application }.
 console-event-events-expired = Events were deleted from the audit log at the end of their retention period.
 console-event-events-dropped = Old events were deleted from the audit log for lack of space.
+console-event-sample-reset = The sample company was reset, and its history was deleted from the audit log.
 console-event-audit-exported = { $actor } exported events from the audit log.
 console-event-command-run = { $actor } ran the command { $name }.
 console-event-factor-added = { $actor } added the sign-in method { $name }.

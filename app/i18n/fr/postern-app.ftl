@@ -3474,6 +3474,7 @@ console-event-secret-removed = { $actor } a supprimé l’ancien secret client d
 console-event-secret-replaced = { $actor } a remplacé le secret client de { $application }.
 console-event-events-expired = Des événements ont été supprimés du journal d’audit à la fin de leur durée de conservation.
 console-event-events-dropped = D’anciens événements ont été supprimés du journal d’audit faute de place.
+console-event-sample-reset = L’entreprise fictive a été réinitialisée, et son historique a été supprimé du journal d’audit.
 console-event-audit-exported = { $actor } a exporté des événements du journal d’audit.
 console-event-command-run = { $actor } a exécuté la commande { $name }.
 console-event-factor-added = { $actor } a ajouté la méthode de connexion { $name }.

@@ -131,14 +131,9 @@ impl AuditLog {
                 segments.extend(self.newest_segment(chain).await?);
             }
             let packed = PackedEvent::new(event.clone())?;
-            let end = chain.end.after(&event.id, &packed);
-            let open = segments.pop_if(|segment| segment.has_room(event.at, &end));
-            let mut segment = open.unwrap_or_else(|| Segment::new(chain, &event.id));
-            segment.push(packed.clone(), end.clone());
-            additions.entry(index).or_insert_with(|| Segment::new(chain, &event.id)).push(packed, end.clone());
-            chain.end = end;
-            chain.newest_segment.clone_from(&segment.first_id);
-            segments.push(segment);
+            let addition = additions.entry(index).or_insert_with(|| Segment::new(chain, &event.id));
+            chain.push(segments, &event, packed.clone());
+            addition.push(packed, chain.end.clone());
         }
         for segment in changed.values().flatten() {
             tx.put(&tables::segment(&segment.chain, &segment.first_id), segment, None)?;

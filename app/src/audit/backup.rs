@@ -8,7 +8,7 @@ use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, records};
 use postern_core::port::{Content, Entropy, Key, LoadedRecord, Order, StoredValue};
 use postern_core::seal::Sealer;
 
-use super::chain::{Head, Segment};
+use super::chain::{Head, SAMPLE_CHAIN, Segment};
 use super::tables;
 use crate::backend::Backend;
 
@@ -109,8 +109,9 @@ pub(crate) fn merge_after_restore<'a>(
     let (mut segments, others): (Vec<_>, Vec<_>) =
         backup.into_iter().partition(|value| tables::parse_segment(&value.key).is_some());
     if let Some(head) = newer.get(&key).and_then(|content| open::<Head>(sealer, &key, content)) {
+        // The sample history of the newer store may have replaced that of the backup.
         let is_kept = |(name, first_id): (&str, &str)| {
-            head.chain(name).is_some_and(|chain| first_id > chain.start.last_id.as_str())
+            name != SAMPLE_CHAIN && head.chain(name).is_some_and(|chain| first_id > chain.start.last_id.as_str())
         };
         segments.retain(|value| tables::parse_segment(&value.key).is_some_and(is_kept));
         return segments;

@@ -16,6 +16,9 @@ use super::packed::PackedEvent;
 /// The maximum number of chains of one class.
 pub(super) const MAX_CHAINS: usize = 16;
 
+/// The chain of the demo's sample history, which no other event joins.
+pub(super) const SAMPLE_CHAIN: &str = "sample";
+
 /// The maximum size of a segment, as [`Position::bytes`] counts it. Its record then fits an allocation of 8 KiB.
 const MAX_SEGMENT_BYTES: u64 = 8_000;
 
@@ -156,6 +159,24 @@ pub(super) struct Chain {
 }
 
 impl Chain {
+    /// Returns an empty chain that begins just before the event with this id.
+    pub fn new(class: Class, name: String, first_id: &str) -> Self {
+        let last_id = first_id.chars().take(first_id.len().saturating_sub(1)).collect();
+        let start = Position { last_id, ..Position::default() };
+        Self { class, name, end: start.clone(), start, newest_segment: first_id.to_owned() }
+    }
+
+    /// Appends an event to the last of the chain's `segments`, or to a new one if that has no room.
+    pub fn push(&mut self, segments: &mut Vec<Segment>, event: &AuditEvent, packed: PackedEvent) {
+        let end = self.end.after(&event.id, &packed);
+        let open = segments.pop_if(|segment| segment.has_room(event.at, &end));
+        let mut segment = open.unwrap_or_else(|| Segment::new(self, &event.id));
+        segment.push(packed, end.clone());
+        self.end = end;
+        self.newest_segment.clone_from(&segment.first_id);
+        segments.push(segment);
+    }
+
     pub const fn is_empty(&self) -> bool {
         self.start.sequence >= self.end.sequence
     }
@@ -180,6 +201,15 @@ pub struct DailyCounts {
 impl DailyCounts {
     /// The actions that count as a sign-in.
     pub const SIGN_IN_ACTIONS: [Action; 3] = [Action::SignedIn, Action::AccountCreated, Action::RecoveryLinkRedeemed];
+
+    pub(super) fn count(&mut self, event: &AuditEvent) {
+        let count = u64::from(event.count);
+        if Self::SIGN_IN_ACTIONS.contains(&event.action) {
+            self.sign_ins += count;
+        } else if event.action == Action::SignInFailed {
+            self.failures += count;
+        }
+    }
 }
 
 /// The root of the log. Every commit that changes a chain is conditional on it.
@@ -188,6 +218,9 @@ pub(super) struct Head {
     pub chains: Vec<Chain>,
     /// Keyed by [`epoch_day`].
     pub days: BTreeMap<i64, DailyCounts>,
+    /// The same for the events in [`SAMPLE_CHAIN`].
+    #[serde(default)]
+    pub sample_days: BTreeMap<i64, DailyCounts>,
     /// When the head was found missing, and was derived from the segments that were left.
     pub lost_at: Option<Timestamp>,
 }
@@ -211,7 +244,7 @@ impl Head {
     /// Only clocks that keep going back can use up all chains. The event then gets a later id, and keeps its time.
     pub fn choose_chain(&mut self, event: &mut AuditEvent) -> usize {
         let class = Class::of(event);
-        let chains = self.chains.iter().enumerate().filter(|(_, chain)| chain.class == class);
+        let chains = self.chains.iter().enumerate().filter(|(_, it)| it.class == class && it.name != SAMPLE_CHAIN);
         let mut ends: Vec<(&str, usize)> = chains.map(|(index, chain)| (chain.end.last_id.as_str(), index)).collect();
         ends.sort_unstable();
         if let Some((_, index)) = ends.iter().rfind(|(last_id, _)| *last_id < event.id.as_str()) {
@@ -222,9 +255,7 @@ impl Head {
             event.id = format!("{:032x}", u128::from_str_radix(last_id, 16).unwrap_or_default().saturating_add(1));
             return index;
         };
-        let last_id = event.id.chars().take(event.id.len().saturating_sub(1)).collect();
-        let start = Position { last_id, ..Position::default() };
-        self.chains.push(Chain { class, name, end: start.clone(), start, newest_segment: event.id.clone() });
+        self.chains.push(Chain::new(class, name, &event.id));
         self.chains.len() - 1
     }
 
@@ -243,13 +274,13 @@ impl Head {
 
     /// Adds an event to the daily counts.
     pub fn count(&mut self, event: &AuditEvent) {
-        let day = self.days.entry(epoch_day(event.at)).or_default();
-        let count = u64::from(event.count);
-        if DailyCounts::SIGN_IN_ACTIONS.contains(&event.action) {
-            day.sign_ins += count;
-        } else if event.action == Action::SignInFailed {
-            day.failures += count;
-        }
+        self.days.entry(epoch_day(event.at)).or_default().count(event);
+    }
+
+    /// Returns the counts of an [`epoch_day`].
+    pub fn counts_of(&self, day: i64) -> DailyCounts {
+        let [real, sample] = [&self.days, &self.sample_days].map(|days| days.get(&day).copied().unwrap_or_default());
+        DailyCounts { sign_ins: real.sign_ins + sample.sign_ins, failures: real.failures + sample.failures }
     }
 }
 

@@ -8,6 +8,9 @@ const LEVEL_PREFIX: &str = "level ";
 const RENAMING_SEPARATOR: &str = " to ";
 const EXPIRED: &str = "retention";
 
+/// Describes the events that were dropped with the demo's sample company.
+pub const SAMPLE_RESET: &str = "history of the sample company";
+
 /// Describes the new level of an application, as one of its changed settings.
 pub fn new_level(level: u8) -> String {
     format!("{LEVEL_PREFIX}{level}")

@@ -11,6 +11,7 @@
 //! | `append`, `retention` | the background steps: chaining new events, and dropping old ones |
 //! | `filter`, `query`, `verify` | selecting, reading and checking |
 //! | `backup` | keeping the chains whole in backups and restores |
+//! | `sample` | the history of the demo's sample company |
 
 mod append;
 mod backup;
@@ -23,6 +24,7 @@ mod log;
 mod packed;
 mod query;
 mod retention;
+mod sample;
 mod tables;
 mod verify;
 
@@ -37,5 +39,6 @@ pub use event::{
 pub use filter::{ApplicationFilter, AuditFilter, TextSearch};
 pub use log::AuditLog;
 pub use retention::{Limit, StoreMemory, Usage};
+pub(crate) use sample::pending_event;
 pub(crate) use tables::{initial_key, is_audit_key};
 pub use verify::{ChainHead, Verification};

@@ -215,7 +215,7 @@ impl AuditLog {
             head.count(&event);
         }
         let today = epoch_day(self.backend.now());
-        let counts = |day: i64| (Timestamp::from_secs(day * 86_400), head.days.get(&day).copied().unwrap_or_default());
+        let counts = |day: i64| (Timestamp::from_secs(day * 86_400), head.counts_of(day));
         Ok((today + 1 - COUNTED_DAYS..=today).map(counts).collect())
     }
 }

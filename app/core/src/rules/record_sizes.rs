@@ -66,7 +66,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("hardware-token-seed", KIB, "the serial number of the token that has a seed"),
     ("audit-pending", 4 * KIB, "an audit event that is not in a chain yet"),
     ("audit-segment", 16 * KIB, "8,000 bytes of audit events, and their place in a chain"),
-    ("audit-chains", 32 * KIB, "the ends of 32 hash chains, and the sign-ins of 61 days"),
+    ("audit-chains", 32 * KIB, "the ends of 33 hash chains, and the sign-ins of 92 days"),
     ("audit-unlogged", 1024 * KIB, "250 audit events that are not in the process log yet"),
     ("client", 4 * KIB, "a client: its key, an address, a verifier, the keys of two others in its rotations"),
     ("clients", 16 * KIB, "the API keys of an address, 50 at most"),

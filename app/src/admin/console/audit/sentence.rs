@@ -8,7 +8,7 @@ use postern_core::model::FactorKind;
 
 use crate::admin::console::components::{application_url, person_url};
 use crate::admin::{AuditEntry, NamedPerson};
-use crate::audit::detail::{is_expiry, parse_new_level, parse_renaming};
+use crate::audit::detail::{SAMPLE_RESET, is_expiry, parse_new_level, parse_renaming};
 use crate::audit::{Action, ActorKind, AuditEvent};
 use crate::i18n::{self, SLOT};
 use crate::ui::prelude::*;
@@ -80,6 +80,7 @@ fn template(event: &AuditEvent) -> String {
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),
         Action::CommandRun => with_slots!("console-event-command-run", actor, name),
         Action::EventsDropped if is_expiry(detail(event)) => t!("console-event-events-expired"),
+        Action::EventsDropped if detail(event) == SAMPLE_RESET => t!("console-event-sample-reset"),
         Action::EventsDropped => t!("console-event-events-dropped"),
         Action::FactorAdded => with_slots!("console-event-factor-added", actor, name),
         Action::FactorAnomaly => with_slots!("console-event-factor-anomaly", subject),
