@@ -138,6 +138,7 @@ impl App {
         let email_queued = Arc::new(Notify::new());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
+        services.maintenance.claim_store().await?;
         // An upgrade or a restore may have been interrupted in its last step.
         maintenance::import_old_events(&services.backend, &services.audit).await?;
         applications::report_start(&services).await;
@@ -280,7 +281,8 @@ impl App {
     ///
     /// # Errors
     ///
-    /// Fails immediately if the store file disappears or the store is marked as moved.
+    /// Fails immediately if the store file disappears, the store is marked as moved, or a real portal takes it over from
+    /// this demo.
     pub async fn run(self, socket: TcpListener) -> Result<()> {
         let Tasks { futures, shutdown } = self.tasks;
         let mut tasks = JoinSet::from_iter(futures);
@@ -288,7 +290,7 @@ impl App {
             () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
             () = shutdown.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => tracing::warn!("stopping with requests in flight"),
             reason = self.store.wait_for_fatal_error() => bail!("store data loss detected: {reason}"),
-            reason = self.health.store.watch() => bail!("store data loss detected: {reason}"),
+            reason = self.health.store.watch() => bail!("stopped, because {reason}"),
         }
         while tasks.join_next().await.is_some() {}
         upkeep::finish(&self.services.upkeep).await;

@@ -80,10 +80,11 @@ impl StoreHealth {
         result
     }
 
-    /// Periodically checks the store's availability and ID. Returns once `postern backup --move` has retired the store.
+    /// Periodically checks the store's availability and ID. Returns once `postern backup --move` has retired the store,
+    /// or a real portal has joined a demo on it.
     pub(crate) async fn watch(&self) -> NotReady {
         let mut previous = Ok(());
-        while previous != Err(NotReady::Moved) {
+        loop {
             tokio::time::sleep(CHECK_INTERVAL).await;
             let result = self.maintenance.check_store().await;
             match &result {
@@ -91,9 +92,11 @@ impl StoreHealth {
                 Ok(()) => tracing::info!("the store is usable again"),
                 Err(reason) => tracing::error!(%reason, "the store is unusable"),
             }
+            if let Err(reason @ (NotReady::Moved | NotReady::UsedByPortal)) = result {
+                return reason;
+            }
             previous = result;
         }
-        NotReady::Moved
     }
 }
 

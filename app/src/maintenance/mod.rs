@@ -2,6 +2,7 @@
 
 mod backup;
 mod certificates;
+mod demo;
 mod master_keys;
 mod open;
 mod rebuild;
@@ -14,6 +15,8 @@ mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
 pub use certificates::Certificates;
+pub(crate) use demo::stage_demo_marker;
+pub use demo::{check_not_demo, check_not_portal};
 pub use master_keys::OLD_KEY_GRACE_PERIOD;
 pub(crate) use open::{StoreIdentity, open_store};
 pub use open::{StoreState, check, seal_canary};

@@ -6,6 +6,7 @@ use std::sync::atomic::AtomicI64;
 use data_encoding::HEXLOWER;
 use zeroize::Zeroizing;
 
+use super::demo::check_not_demo;
 use super::master_keys;
 use super::version::{OpenError, STORE_VERSION, check_version};
 use crate::audit;
@@ -27,6 +28,9 @@ pub(crate) async fn open_store(
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
     let store = &*adapters.store;
     let now = adapters.clock.now();
+    if !settings.is_demo {
+        check_not_demo(store, now).await?;
+    }
     let state = check(store, masters, settings.expected_store.as_deref(), now).await?;
     let version_key = portal_key("version");
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;

@@ -14,6 +14,7 @@ use super::backup::{MAX_CHECKPOINTS, backup_seal_key, checkpoints, new_checkpoin
 use super::master_keys;
 use super::open::restored_key;
 use super::service::Maintenance;
+use super::tables::demo_marker;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::audit;
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
@@ -424,6 +425,11 @@ pub struct RestorePlan {
 }
 
 impl RestorePlan {
+    /// Returns whether only a demo could open the restored store.
+    pub fn is_of_demo(&self) -> bool {
+        self.values.contains_key(&(demo_marker().untyped(), ValueKind::Record))
+    }
+
     /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.
     ///
     /// `store` must be empty or the store that was merged. Carried-over records are never deleted, so an interrupted

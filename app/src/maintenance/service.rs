@@ -9,14 +9,17 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 
+use super::demo::{check_not_demo, check_not_portal, write_portal_marker};
 use super::master_keys::register_newest;
 use super::open::{StoreIdentity, is_canary};
-use super::version::MOVED;
+use super::tables::portal_marker;
+use super::version::{MOVED, OpenError};
 use crate::backend::{Backend, portal_key};
 use crate::email::EmailQueue;
 use crate::hardware_tokens::HardwareTokens;
 use crate::users::{Users, tables};
 use postern_core::engine::Result;
+use postern_core::metrics;
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::{Expect, Key, Scope, StoreError, Write};
 
@@ -44,6 +47,8 @@ pub enum NotReady {
     NewerStore,
     #[error("the store was moved")]
     Moved,
+    #[error("a real portal has begun to use the store of this demo")]
+    UsedByPortal,
 }
 
 impl From<StoreError> for NotReady {
@@ -83,6 +88,21 @@ impl Maintenance {
         is_canary(&self.backend.records.sealer, ciphertext)
     }
 
+    /// Checks that this process may serve the store, and marks it unless this is a demo. A failure to mark it is only
+    /// logged, so that a portal still starts on a full store.
+    ///
+    /// # Errors
+    ///
+    /// As [`check_not_portal`] for a demo, and otherwise as [`check_not_demo`].
+    pub async fn claim_store(&self) -> Result<(), OpenError> {
+        let store = &*self.backend.store;
+        if self.backend.settings.is_demo {
+            return check_not_portal(store, self.backend.now()).await;
+        }
+        metrics::best_effort("store marker", write_portal_marker(&self.backend).await);
+        check_not_demo(store, self.backend.now()).await
+    }
+
     /// Checks whether the store responds.
     ///
     /// # Errors
@@ -119,7 +139,11 @@ impl Maintenance {
     ///
     /// Returns the first failure.
     pub async fn check_store(&self) -> Result<(), NotReady> {
-        self.backend.store.ping().await?;
+        let store = &self.backend.store;
+        store.ping().await?;
+        if self.backend.settings.is_demo && store.load(&portal_marker(), self.backend.now()).await?.is_some() {
+            return Err(NotReady::UsedByPortal);
+        }
         self.check_identity().await
     }
 

@@ -1,7 +1,9 @@
-//! The store keys of the TLS certificate that is obtained by ACME (RFC 8555).
+//! The store keys of the TLS certificate that is obtained by ACME (RFC 8555), and of the markers that keep
+//! demos and real portals apart.
 
 use postern_core::engine::RecordKey;
 use postern_core::model::{Secret, Timestamp};
+use postern_core::port::Key;
 use serde::{Deserialize, Serialize};
 
 const SLOT: &str = "certificates";
@@ -45,4 +47,15 @@ pub(super) fn order_lease() -> RecordKey<Timestamp> {
 /// The key authorization for an HTTP-01 token.
 pub(super) fn challenge(token: &str) -> RecordKey<String> {
     RecordKey::new(SLOT, format_args!("certificate-challenge/{token}"))
+}
+
+/// Exists if the store has held the sample company or the demo's administrator. As identity data, it survives the
+/// restore of an older backup together with the accounts.
+pub(super) fn demo_marker() -> RecordKey<()> {
+    RecordKey::new(Key::identity_slot("demo"), "demo-marker")
+}
+
+/// Exists if a portal other than the demo has served the store.
+pub(super) fn portal_marker() -> RecordKey<()> {
+    RecordKey::new(Key::identity_slot("demo"), "portal-marker")
 }

@@ -51,6 +51,14 @@ pub enum OpenError {
     StoreEmptied(String),
     #[error("the store's identity has changed (found {found}, expected {expected})")]
     OtherStore { expected: String, found: String },
+    #[error(
+        "the store has held the demo's sample company or administrator, so only the demo may use it: start a real portal with a new data_dir (with Redis, also a new redis.prefix), or set one up with `postern init`"
+    )]
+    UsedByDemo,
+    #[error(
+        "smtp.url is not set, so Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config), or give the demo a new data_dir (with Redis, also a new redis.prefix)"
+    )]
+    UsedByPortal,
 }
 
 /// Sentinel version stamp for a store that was migrated elsewhere.

@@ -58,6 +58,11 @@ pub async fn probe_store(config: &Config) -> Result<String> {
     let master_keys = config.existing_master_keys()?.unwrap_or_default();
     let now = SystemClock.now();
     let expected = store::read_marker(&config.data_dir)?;
+    if config.is_demo() {
+        maintenance::check_not_portal(&*open_store.store(), now).await?;
+    } else {
+        maintenance::check_not_demo(&*open_store.store(), now).await?;
+    }
     let state = maintenance::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
     let status = open_store.status().await;
     let kind = if status.is_shared { "Redis" } else { "the embedded store" };

@@ -185,6 +185,11 @@ impl Restore<'_> {
         let spinner = progress::spinner("Verifying");
         let plan = self.restorer.plan(snapshot, old_store).await;
         drop(spinner);
+        ensure!(
+            self.config.is_demo() || !plan.is_of_demo(),
+            "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
+             restore it. Nothing was changed"
+        );
         if plan.report.has_diverged {
             bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \

@@ -28,6 +28,8 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("u2f-registration", 4 * KIB, "a ceremony: a challenge, an app id"),
     ("u2f-authentication", 4 * KIB, "a ceremony: a challenge, an app id, a key handle"),
     ("demo-authenticator", 8 * KIB, "the demo's authenticator app: 50 references to factors"),
+    ("demo-marker", KIB, "that the store has held the sample company or the demo's administrator"),
+    ("portal-marker", KIB, "that a portal other than the demo has served the store"),
     ("outbox", 32 * KIB, "one email of the demo; a log keeps 20"),
     ("email", 32 * KIB, "one email in the queue, text and HTML"),
     ("last-email", 2 * KIB, "an address, and a mail server's reply of 300 characters"),

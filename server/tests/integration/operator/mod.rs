@@ -6,6 +6,7 @@ mod backup;
 mod check;
 mod clients;
 mod custodians;
+mod demo_store;
 mod disk;
 mod doctor;
 mod groups;

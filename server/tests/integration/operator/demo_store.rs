@@ -1,0 +1,37 @@
+//! The store of a demo when a mail server is configured later, and that of a real portal when none is.
+
+use data_encoding::BASE64;
+use testkit::operator::{MASTER, Postern};
+use testkit::process::Process;
+
+const REAL_PORTAL: [(&str, &str); 2] =
+    [("POSTERN_SMTP_URL", "smtp://localhost:1"), ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>")];
+
+#[test]
+fn demo_refuses_a_store_that_a_real_portal_has_served_and_says_what_to_do() {
+    for mut postern in [Postern::without_store(), Postern::redis()] {
+        for (name, value) in REAL_PORTAL {
+            postern.process.set(name, value);
+        }
+        let mut postern = postern.running();
+        postern.process.stop();
+        let mail_settings = REAL_PORTAL.map(|(name, _)| name);
+        for command in [&["check-config", "--connect"][..], &["serve"]] {
+            let (status, output) = postern.run(command, &[], &mail_settings);
+            assert!(status == 1 && output.contains("that of a real portal: set smtp.url"), "{output}");
+        }
+        let (status, output) = postern.run(&["accounts", "list"], &[], &mail_settings);
+        assert_eq!(status, 0, "{output}");
+        postern.process.start_again();
+    }
+}
+
+#[test]
+fn demo_stops_when_a_real_portal_joins_it_on_redis() {
+    let mut demo = Postern::redis().running();
+    let url = demo.redis.as_ref().expect("a portal over Redis").url();
+    let key = BASE64.encode(&MASTER);
+    let _real = Process::start(&[REAL_PORTAL, [("POSTERN_REDIS_URL", &url), ("POSTERN_MASTER_KEY", &key)]].concat());
+    demo.process.wait_for_line("a real portal has begun to use the store");
+    assert_eq!(demo.process.wait_for_exit(), Some(1));
+}
