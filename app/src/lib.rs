@@ -36,6 +36,7 @@
 //! | [`upkeep`] | background work on accounts: follow-ups, summarised failures, unused accounts |
 //! | [`admin`] | operator use cases, roles, the admin console and the admin API |
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
+//! | [`sample_company`] | the demo's sample company and its applications |
 //! | [`mod@reference`] | the API reference page |
 
 // Leptos view types nest deeper than the default limit.
@@ -65,6 +66,7 @@ pub mod oidc;
 mod page_tests;
 pub mod quorum;
 pub mod reference;
+pub mod sample_company;
 mod services;
 pub mod session;
 pub mod settings;

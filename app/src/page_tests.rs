@@ -19,6 +19,7 @@ fn all_pages() -> Vec<(String, String)> {
     crate::hardware_tokens::samples(&mut samples);
     crate::oidc::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
+    crate::sample_company::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
     crate::vault::samples(&mut samples);
@@ -64,7 +65,8 @@ fn every_page_renders_in_german() {
     assert_eq!(english.len(), german.len());
     for (name, html) in german {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"de\">"), "{name}");
-        assert!(html.contains("Postern, Startseite"), "{name}");
+        // Every frame has the mark or the skip link.
+        assert!(html.contains("Postern, Startseite") || html.contains("Zum Inhalt springen"), "{name}");
     }
 }
 
@@ -188,7 +190,7 @@ fn every_form_but_filters_uses_post_and_has_submit_button() {
 
 /// Forms that are safe to submit twice and so carry no submission token. The export form downloads a file, so its page
 /// stays open and would reuse the token. Sign-out must work from a stale page.
-const REPEATABLE_FORMS: [&str; 26] = [
+const REPEATABLE_FORMS: [&str; 25] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/export",
@@ -196,7 +198,6 @@ const REPEATABLE_FORMS: [&str; 26] = [
     "/forms/account/sign-out-device",
     "/forms/account/totp/begin",
     "/forms/admin/audit/verify",
-    "/forms/admin/demo",
     "/forms/admin/hide-checklist",
     "/forms/admin/invitations/preview",
     "/forms/clients/another",
@@ -381,7 +382,7 @@ fn pages_match_snapshots() {
 #[test]
 fn form_path_constants_match_registered_server_functions() {
     use crate::ui::path::*;
-    for path in [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE, NEW_RECOVERY_CODES] {
+    for path in [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE, NEW_RECOVERY_CODES, OPEN_DEMO_CONSOLE] {
         assert!(leptos::server_fn::axum::server_fn_paths().any(|(declared, _)| declared == path), "{path}");
     }
 }

@@ -18,6 +18,7 @@ use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::maintenance::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
 use crate::oidc::Provider;
+use crate::sample_company::{SampleCompany, UseCases};
 use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
 use crate::upkeep::Upkeep;
@@ -46,6 +47,7 @@ pub struct Services {
     pub accounts: Accounts,
     pub reports: Reports,
     pub demo: Demo,
+    pub sample_company: SampleCompany,
     pub admin: AdminService,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
@@ -81,20 +83,18 @@ impl Services {
         let registry =
             Registry::open(backend.clone(), audit.clone()).await.map_err(|error| StoreError(error.to_string()))?;
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
-        Ok(Self::new(backend, identity, audit, registry, emails, methods))
+        Ok(Self::new(backend, Arc::new(identity), audit, registry, emails, methods))
     }
 
     fn new(
         backend: Arc<Backend>,
-        identity: StoreIdentity,
+        identity: Arc<StoreIdentity>,
         audit: AuditLog,
         registry: Registry,
         emails: EmailQueue,
         methods: Vec<Arc<dyn FactorMethod>>,
     ) -> Self {
-        // Email codes belong to a session, so the engine does not verify them.
-        let second_factors = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
-        let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
+        let factors = second_factors(&methods);
         let repository = UserRepository::new(backend.clone());
         let people = People::new(backend.clone());
         let users = Users::new(backend.clone(), repository.clone(), audit.clone(), emails.clone(), factors.clone());
@@ -145,6 +145,7 @@ impl Services {
             operator: Operator::unrestricted(ActorKind::CommandLine, None),
         };
         Self {
+            sample_company: Self::sample_company(&backend, &identity, &audit, &registry, &methods),
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
             hotp: HotpService::new(users.clone()),
@@ -174,7 +175,7 @@ impl Services {
                 users.clone(),
                 emails.clone(),
                 hardware_tokens.clone(),
-                Arc::new(identity),
+                identity,
             ),
             certificates: Certificates::new(backend.clone()),
             admin,
@@ -194,4 +195,43 @@ impl Services {
             email_codes,
         }
     }
+
+    /// The sample company runs a second set of the services on a backend of its own, with the same catalog.
+    fn sample_company(
+        backend: &Arc<Backend>,
+        identity: &Arc<StoreIdentity>,
+        audit: &AuditLog,
+        registry: &Registry,
+        methods: &[Arc<dyn FactorMethod>],
+    ) -> SampleCompany {
+        let identity = Arc::clone(identity);
+        let shared_registry = registry.clone();
+        let methods = methods.to_vec();
+        SampleCompany::new(backend.clone(), registry.clone(), audit.clone(), move |backend| {
+            let audit = AuditLog::new(backend.clone());
+            let emails = EmailQueue::new(backend.clone(), Arc::new(|| ()));
+            let services =
+                Self::new(backend, identity.clone(), audit, shared_registry.clone(), emails, methods.clone());
+            UseCases {
+                deletion: services.admin.deletion.clone(),
+                admin: AdminService { operator: Operator::unrestricted(ActorKind::Demo, None), ..services.admin },
+                users: services.users,
+                accounts: services.accounts,
+                email_codes: services.email_codes,
+                sign_in: services.sign_in,
+                totp: services.totp,
+                hotp: services.hotp,
+                security_keys: services.security_keys,
+                provider: services.oidc,
+                monitor: services.monitor,
+                upkeep: services.upkeep,
+            }
+        })
+    }
+}
+
+/// Returns the factors that the engine verifies. Email codes are not among them, because they belong to a session.
+fn second_factors(methods: &[Arc<dyn FactorMethod>]) -> Factors {
+    let stronger = methods.iter().filter(|method| method.strength() > FactorStrength::Mail);
+    Factors::new(stronger.map(|method| Arc::clone(method) as Arc<dyn Factor>))
 }

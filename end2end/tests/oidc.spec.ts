@@ -5,6 +5,7 @@ import { Monitor } from "../fixtures/monitor.ts";
 import { test } from "../fixtures/relying-party.ts";
 import { ADA, Visitor } from "../pages/visitor.ts";
 import { signInAsAdministrator } from "../visual/admin-scenarios.ts";
+import { openDemoConsole } from "../visual/sample-company-scenarios.ts";
 
 const HELLO = "Hello Ada Lovelace";
 
@@ -104,20 +105,22 @@ test("sample application signs a new person in, and its step-up leads through en
   // The monitor cannot read pages that go on by themselves.
   const visitor = new Visitor(await browser.newPage(), new Monitor(portal.origin));
   const { overview, signIn, addMethod, page } = visitor;
-  await overview.open();
-  await overview.followLink("Try a sample application that signs you in with OpenID Connect");
+  await openDemoConsole(visitor);
+  await visitor.at("/sample-application?id=canteen").open();
   await overview.followLink("Sign in with OpenID Connect");
   await signIn.requestCode(ADA);
   await signIn.code.fill(await visitor.readCode());
-  await expect(page.getByText("urn:postern:level:1")).toBeVisible();
+  await expect(page.getByText("You came in at level 1")).toBeVisible();
 
+  await overview.expand("What the ID token says");
   await overview.followLink("Ask for level 2");
-  await expect(page.getByText("To open Sample application, you need a passkey or an authenticator app.")).toBeVisible();
+  await expect(page.getByText("To open Canteen, you need a passkey or an authenticator app.")).toBeVisible();
   await addMethod.chooseApp();
   await addMethod.type(new TotpApp(await addMethod.key()).now());
   await page.getByRole("link", { name: "I’ve saved them" }).click();
-  await expect(page.getByText("urn:postern:level:2")).toBeVisible();
+  await expect(page.getByText("You came in at level 2")).toBeVisible();
 
+  await overview.expand("What the ID token says");
   await page.getByRole("main").getByRole("link", { name: "Sign out" }).click();
   await expect(page.getByRole("link", { name: "Sign in with OpenID Connect" })).toBeVisible();
   await page.close();

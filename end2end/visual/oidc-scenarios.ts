@@ -2,6 +2,7 @@
 import { expect } from "@playwright/test";
 import { extract } from "../fixtures/form-client.ts";
 import type { Postern } from "../fixtures/postern.ts";
+import { openDemoConsole, openSampleApplication } from "./sample-company-scenarios.ts";
 import type { Scenario } from "./scenarios.ts";
 
 const CALLBACK = "https://wiki.example.org/oauth2/callback";
@@ -63,13 +64,14 @@ export const oidcScenarios: Record<string, Scenario> = {
   },
 
   async "sample application"(visitor, checkpoint) {
-    const sample = visitor.at("/sample-application");
+    const sample = visitor.at("/sample-application?id=canteen");
     const { page } = visitor;
+    await openDemoConsole(visitor);
     await sample.open();
     await checkpoint("sample-application");
     await visitor.signInByEmail();
-    await sample.open();
-    await sample.navigate(() => page.locator('main a[href^="/oidc/authorize"]').click());
+    await openSampleApplication(visitor, "canteen");
+    await page.locator("main summary").click();
     await expect(page.getByText("urn:postern:level:1")).toBeVisible();
     await checkpoint("sample-application-signed-in");
     await sample.navigate(() => page.locator('main a[href$="level%3A2"]').click());

@@ -14,7 +14,9 @@ use postern_app::ui::factor::FactorCatalog;
 use postern_app::ui::path::Page;
 use postern_app::ui::{Routes, Site, SiteData};
 use postern_app::vault::{self, Vaults};
-use postern_app::{Services, account, admin, clients, hardware_tokens, oidc, reference, sign_in, walkthrough};
+use postern_app::{
+    Services, account, admin, clients, hardware_tokens, oidc, reference, sample_company, sign_in, walkthrough,
+};
 use postern_core::rules::features::Availability;
 use serde_json::json;
 use tower_http::CompressionLevel;
@@ -66,7 +68,15 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         unless_off(features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
         walkthrough::routes(services.users.clone(), features.walkthrough),
     ]);
-    if services.backend.settings.is_demo { services.demo.attach(routes) } else { routes }.provide(factors.clone())
+    let routes = if services.backend.settings.is_demo { with_demo(routes, services) } else { routes };
+    routes.provide(factors.clone())
+}
+
+/// Adds the sample company, the outbox and the demo's authenticator.
+fn with_demo(routes: Routes, services: &Services) -> Routes {
+    let Services { sample_company, admin, users, oidc, notes, demo, .. } = services;
+    let company = sample_company::routes(sample_company.clone(), admin, users.clone(), oidc.clone(), notes.clone());
+    demo.attach(routes.merge(company))
 }
 
 /// Returns all routes behind the edge service.

@@ -29,6 +29,7 @@ layout-enlarge = Vergrößern
 layout-shrink = Verkleinern
 layout-submit-at = Nach { $digits } Ziffern automatisch absenden
 layout-demo = Demo
+layout-demo-company = Beispielfirma
 layout-demo-text = Demo: Codes erscheinen neben jedem Formular, außerdem im { $outbox } und im { $authenticator }. Nichts verlässt diesen Computer.
     .outbox = Postausgang
     .authenticator = Demo-Authenticator
@@ -352,6 +353,72 @@ demo-authenticator-press = Nächsten Code erzeugen
 demo-authenticator-press-label = Nächsten Code erzeugen: { $issuer }, { $account }
 demo-authenticator-remove = Entfernen
 demo-authenticator-remove-label = { $issuer }, { $account } entfernen
+
+## Sample company
+
+sample-company-employee = Als Mitarbeiterin anmelden
+    .text = Mehrere Anwendungen mit einer Anmeldung öffnen.
+sample-company-console = Verwaltungskonsole öffnen
+    .text = { $count } Personen, ihre Gruppen und ihre Anwendungen verwalten.
+sample-company-intro = Eine Beispielfirma, die Postern einsetzt. Lernen Sie sie als Mitarbeiterin oder als Administrator kennen.
+sample-company-try = Zum Ausprobieren
+    .wiki = Melden Sie sich als { $name } an und öffnen Sie Wiki. Sie müssen sich nicht noch einmal anmelden.
+    .payroll = Öffnen Sie Payroll. Es verlangt einen kürzlich bestätigten zweiten Faktor, daher geben Sie zuerst einen Code ein.
+    .console = Öffnen Sie die Verwaltungskonsole und entfernen Sie { $name } aus der Gruppe finance. Payroll weist sie dann ab.
+sample-company-data = Beispieldaten
+    .text = Die Personen, Gruppen und Anwendungen sind erfunden, ebenso der Verlauf eines Monats. Sobald es sie gibt, kann nur noch die Demo diesen Speicher verwenden. Ein echtes Portal braucht einen neuen.
+sample-company-first-use = Die Beispieldaten werden beim ersten Besuch angelegt. Das dauert einige Sekunden.
+sample-company-created = Die Beispieldaten wurden am { $day } angelegt. Das Zurücksetzen macht Ihre Änderungen daran rückgängig und führt den Verlauf bis heute fort.
+sample-company-reset = Beispielfirma zurücksetzen
+    .question = Beispielfirma zurücksetzen?
+    .text = Sie wird neu angelegt, mit dem Verlauf eines Monats bis heute. Das dauert einige Sekunden.
+    .removed = Die Personen, Gruppen und Anwendungen der Beispielfirma werden gelöscht, samt Ihren Änderungen daran und dem erfundenen Verlauf.
+    .kept = Die Konten, Gruppen und Anwendungen, die Sie hinzugefügt haben, bleiben erhalten, ebenso die Beispielgruppen, die sie verwenden. Was Sie getan haben, bleibt im Audit-Protokoll.
+sample-company-was-reset = Die Beispielfirma wurde zurückgesetzt
+    .text = Der Verlauf reicht jetzt bis heute.
+sample-company-busy = Die Beispielfirma ist gerade nicht verfügbar
+    .text = Eine andere Anfrage legt sie an oder meldet sich an. Versuchen Sie es gleich noch einmal.
+sample-company-not-created = Die Beispielfirma konnte nicht angelegt werden
+    .text = Versuchen Sie es noch einmal. Scheitert es erneut, steht der Grund im Protokoll des Servers.
+sample-company-changed = Die Mitarbeiterin kann sich nicht anmelden
+    .text = { $name } wurde deaktiviert, gelöscht oder gesperrt oder hat ihr Hardware-Token nicht mehr. Setzen Sie die Beispielfirma zurück, um sie wiederherzustellen.
+sample-company-moved = Die Demo hat eine neue Adresse
+    .text = Die Beispielanwendungen verwenden noch die alte. Setzen Sie die Beispielfirma zurück, um sie anzupassen.
+sample-company-no-application = Diese Beispielanwendung wurde gelöscht
+    .text = Setzen Sie die Beispielfirma zurück, um sie wiederherzustellen.
+sample-company-switch = Als { $name } anmelden?
+    .walkthrough = Das beendet Ihren Rundgang und löscht die Faktoren, die Sie dabei eingerichtet haben. Um sie zu behalten, speichern Sie sie zuerst in einem Konto.
+    .account = Das beendet Ihre Sitzung als { $address }. Ihr Konto bleibt unverändert, und Sie können sich dort wieder anmelden.
+    .button = Als { $name } anmelden
+    .save = In einem Konto speichern
+
+## Sample applications
+
+sample-application-signed-out = Sie sind hier nicht angemeldet
+    .text = Diese Beispielanwendung meldet Sie mit OpenID Connect an.
+sample-application-sign-in = Mit OpenID Connect anmelden
+sample-application-hello = Hallo, { $name }
+sample-application-level = Sie wurden auf Stufe { $level } angemeldet ({ $name }).
+sample-application-happened = Was passiert ist
+sample-application-empty = Postern hat Sie mit OpenID Connect angemeldet. Diese Beispielanwendung hat keinen eigenen Inhalt.
+sample-application-claims = Was im ID-Token steht
+sample-application-step-up = Vor einer sensiblen Aktion kann eine Anwendung eine höhere Stufe verlangen. Sie bestätigen dann einen Faktor oder fügen einen hinzu.
+sample-application-ask = Stufe { $level } verlangen
+sample-application-again = Erneute Bestätigung eines Faktors verlangen
+sample-wiki-first-week = Ihre erste Woche
+    .text = Wen Sie treffen, wo Sie sitzen und wie Sie Ihren Laptop einrichten.
+sample-wiki-travel = Reisen und Spesen
+    .text = Fahren Sie möglichst mit der Bahn und reichen Sie Belege innerhalb eines Monats ein.
+sample-wiki-remote = Arbeiten von zu Hause
+    .text = Kernzeiten, Ausstattung und Teamtage.
+sample-wiki-explanation = Das Wiki hat Postern gefragt, wer Sie sind, und brauchte keine eigene Anmeldung. Payroll ist strenger.
+    .button = Payroll öffnen
+sample-payroll = Gehaltslauf dieses Monats
+    .gross = Bruttogehälter
+    .deductions = Steuern und Abgaben
+    .net = Auszuzahlen
+    .amount = { $amount } €
+sample-payroll-explanation = Payroll lässt nur die Gruppe finance zu, und nur innerhalb von 5 Minuten nach einem zweiten Faktor. Ein vertrauter Browser genügt nicht. Administratoren legen diese Regeln in der Verwaltung fest.
 
 ## Email code
 
@@ -2318,15 +2385,6 @@ oidc-confirm = Bei { $name } anmelden?
     .continue = Weiter als { $address }
 oidc-bad-request = Dieser Anmeldelink funktioniert nicht
     .text = Die Anwendung, die Sie hierher geschickt hat, ist nicht richtig eingerichtet, oder der Link ist unvollständig. Wenn das wieder passiert, wenden Sie sich an { $contact } und nennen Sie diesen Fehler: { $error }.
-oidc-sample-link = Beispielanwendung ausprobieren, die Sie mit OpenID Connect anmeldet
-oidc-sample = Beispielanwendung
-    .text = Diese Seite steht für ein Wiki oder eine Code-Plattform. Sie meldet Sie mit OpenID Connect an und kann einen stärkeren Faktor verlangen.
-oidc-sample-sign-in = Mit OpenID Connect anmelden
-oidc-sample-claims = Was im ID-Token steht
-oidc-sample-step-up = Zusätzliche Bestätigung
-    .text = Vor einer sensiblen Aktion kann eine Anwendung eine höhere Stufe verlangen. Sie bestätigen dann einen Faktor oder fügen einen hinzu.
-oidc-sample-level = Stufe { $level } verlangen
-oidc-sample-again = Erneute Bestätigung eines Faktors verlangen
 
 ## OpenID Connect: what operators see
 
@@ -2526,6 +2584,8 @@ console-problem-store = Der Speicher ist gestört
     .text = Er ist vielleicht voll oder schreibgeschützt. Der Grund steht im Log des Servers.
 console-problem-mail = Der Mailserver ist gestört
     .text = Anmeldecodes und Einladungen werden nicht gesendet.
+console-problem-sample-history = Der Verlauf der Beispielfirma ist veraltet
+    .text = Er endet am { $day }. Nach dem Zurücksetzen reicht er bis heute.
 console-problem-rejected =
     { $count ->
         [one] Eine Einladung wurde abgelehnt
@@ -3096,7 +3156,6 @@ console-app-proxy = Reverse-Proxy
 console-app-source =
     .config-file = Konfigurationsdatei
     .rules-file = Regeldatei
-    .demo = Demo
 console-app-none = Noch keine Anwendungen
     .text = Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse-Proxy.
 console-app-search = Name oder Adresse suchen

@@ -34,7 +34,8 @@ layout-enlarge = Enlarge
 layout-shrink = Make smaller
 layout-submit-at = Submit automatically after { $digits } digits
 layout-demo = Demo
-layout-demo-text = Demo: codes appear beside each form, and also in the { $outbox } and the { $authenticator }. Nothing leaves this computer.
+layout-demo-company = Sample company
+layout-demo-text = Demo: codes appear beside each form, in the { $outbox } and in the { $authenticator }. Nothing leaves this computer.
     .outbox = outbox
     .authenticator = demo authenticator
 
@@ -360,6 +361,72 @@ demo-authenticator-press = Create the next code
 demo-authenticator-press-label = Create the next code for { $issuer }, { $account }
 demo-authenticator-remove = Remove
 demo-authenticator-remove-label = Remove { $issuer }, { $account }
+
+## Sample company
+
+sample-company-employee = Sign in as an employee
+    .text = Open several applications with one sign-in.
+sample-company-console = Open the admin console
+    .text = Manage { $count } people, their groups and their applications.
+sample-company-intro = A sample company that uses Postern. See it as an employee does, or as its administrator.
+sample-company-try = What to try
+    .wiki = Sign in as { $name } and open Wiki. You are not asked to sign in again.
+    .payroll = Open Payroll. It needs a recent second factor, so you confirm a code first.
+    .console = Open the admin console and remove { $name } from the group finance. Payroll then refuses her.
+sample-company-data = Sample data
+    .text = The people, groups and applications are invented, and so is a month of history. Once they exist, only the demo can use this store. A real portal needs a new one.
+sample-company-first-use = They are created when you first enter, which takes a few seconds.
+sample-company-created = They were created on { $day }. A reset undoes your changes to them and brings the history up to today.
+sample-company-reset = Reset the sample company
+    .question = Reset the sample company?
+    .text = It is created again, with a month of history up to today. This takes a few seconds.
+    .removed = The sample people, groups and applications are deleted, with your changes to them and their invented history.
+    .kept = The accounts, groups and applications that you added stay, and so do the sample groups that they use. What you did stays in the audit log.
+sample-company-was-reset = The sample company was reset
+    .text = Its history now ends today.
+sample-company-busy = The sample company is busy
+    .text = Another request is creating it or signing in. Try again in a moment.
+sample-company-not-created = The sample company could not be created
+    .text = Try again. If it fails again, the server’s log has the reason.
+sample-company-changed = The employee cannot sign in
+    .text = { $name } was disabled, deleted or locked out, or no longer has her hardware token. Reset the sample company to bring her back.
+sample-company-moved = The demo has a new address
+    .text = The sample applications still use the old one. Reset the sample company to update them.
+sample-company-no-application = This sample application was deleted
+    .text = Reset the sample company to bring it back.
+sample-company-switch = Sign in as { $name }?
+    .walkthrough = This ends your walkthrough and deletes the factors that you have set up in it. To keep them, save them to an account first.
+    .account = This ends your session as { $address }. Your account stays as it is, and you can sign in to it again.
+    .button = Sign in as { $name }
+    .save = Save to an account
+
+## Sample applications
+
+sample-application-signed-out = You are not signed in here
+    .text = This sample application signs you in with OpenID Connect.
+sample-application-sign-in = Sign in with OpenID Connect
+sample-application-hello = Hello, { $name }
+sample-application-level = You came in at level { $level } ({ $name }).
+sample-application-happened = What happened
+sample-application-empty = Postern has signed you in with OpenID Connect. This sample application has no content of its own.
+sample-application-claims = What the ID token says
+sample-application-step-up = Before a sensitive action, an application can ask for a higher level. You then confirm a factor, or add one.
+sample-application-ask = Ask for level { $level }
+sample-application-again = Ask for a fresh factor
+sample-wiki-first-week = Your first week
+    .text = Whom to meet, where to sit, and how to set up your laptop.
+sample-wiki-travel = Travel and expenses
+    .text = Travel by train where you can, and hand in receipts within a month.
+sample-wiki-remote = Working from home
+    .text = Core hours, equipment and team days.
+sample-wiki-explanation = The wiki asked Postern who you are, and needed no sign-in of its own. Payroll is stricter.
+    .button = Open Payroll
+sample-payroll = This month’s pay run
+    .gross = Gross salaries
+    .deductions = Taxes and contributions
+    .net = To be paid
+    .amount = €{ $amount }
+sample-payroll-explanation = Payroll admits only the group finance, and only within 5 minutes of a second factor. A trusted browser is not enough. Administrators set these rules in the console.
 
 ## Email code
 
@@ -2331,15 +2398,6 @@ oidc-confirm = Sign in to { $name }?
     .continue = Continue as { $address }
 oidc-bad-request = This sign-in link does not work
     .text = The application that sent you here is not set up correctly, or the link is incomplete. If this happens again, contact { $contact } and quote this error: { $error }.
-oidc-sample-link = Try a sample application that signs you in with OpenID Connect
-oidc-sample = Sample application
-    .text = This page stands in for a wiki or a code host. It signs you in with OpenID Connect, and can ask for a stronger factor.
-oidc-sample-sign-in = Sign in with OpenID Connect
-oidc-sample-claims = What the ID token says
-oidc-sample-step-up = Step-up
-    .text = Before a sensitive action, an application can ask for a higher level. You then confirm a factor, or add one.
-oidc-sample-level = Ask for level { $level }
-oidc-sample-again = Ask for a fresh factor
 
 ## OpenID Connect: what operators see
 
@@ -2540,6 +2598,8 @@ console-problem-store = Storage is not working
     .text = It may be full or read-only. The server’s log has the reason.
 console-problem-mail = The mail server is not working
     .text = Sign-in codes and invitations are not being sent.
+console-problem-sample-history = The sample company’s history is out of date
+    .text = It ends on { $day }. A reset brings it up to today.
 console-problem-rejected =
     { $count ->
         [one] An invitation was rejected
@@ -3110,7 +3170,6 @@ console-app-proxy = Reverse proxy
 console-app-source =
     .config-file = Configuration file
     .rules-file = Rules file
-    .demo = Demo
 console-app-none = No applications yet
     .text = Applications sign people in with OpenID Connect, or are behind a reverse proxy.
 console-app-search = Search by name or address

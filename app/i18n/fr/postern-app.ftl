@@ -29,6 +29,7 @@ layout-enlarge = Agrandir
 layout-shrink = Réduire
 layout-submit-at = Valider automatiquement après { $digits } chiffres
 layout-demo = Démo
+layout-demo-company = Entreprise fictive
 layout-demo-text = Démo : les codes s’affichent à côté de chaque formulaire, ainsi que dans la { $outbox } et l’{ $authenticator }. Rien ne quitte cet ordinateur.
     .outbox = boîte d’envoi
     .authenticator = authentificateur de démonstration
@@ -360,6 +361,72 @@ demo-authenticator-press = Générer le code suivant
 demo-authenticator-press-label = Générer le code suivant pour { $issuer }, { $account }
 demo-authenticator-remove = Supprimer
 demo-authenticator-remove-label = Supprimer { $issuer }, { $account }
+
+## Sample company
+
+sample-company-employee = Se connecter en tant qu’employée
+    .text = Ouvrez plusieurs applications avec une seule connexion.
+sample-company-console = Ouvrir la console d’administration
+    .text = Gérez { $count } personnes, leurs groupes et leurs applications.
+sample-company-intro = Une entreprise fictive qui utilise Postern. Découvrez-la comme employée ou comme administrateur.
+sample-company-try = À essayer
+    .wiki = Connectez-vous en tant que { $name } et ouvrez Wiki. Vous n’avez pas à vous reconnecter.
+    .payroll = Ouvrez Payroll. Cette application exige un second facteur récent, vous confirmez donc d’abord un code.
+    .console = Ouvrez la console d’administration et retirez { $name } du groupe finance. Payroll lui refuse alors l’accès.
+sample-company-data = Données d’exemple
+    .text = Les personnes, les groupes et les applications sont inventés, de même qu’un mois d’historique. Dès qu’ils existent, seule la démo peut utiliser ce stockage. Un vrai portail en exige un nouveau.
+sample-company-first-use = Ils sont créés à votre première visite, ce qui prend quelques secondes.
+sample-company-created = Ils ont été créés le { $day }. Une réinitialisation annule vos modifications et prolonge l’historique jusqu’à aujourd’hui.
+sample-company-reset = Réinitialiser l’entreprise fictive
+    .question = Réinitialiser l’entreprise fictive ?
+    .text = Elle est recréée, avec un mois d’historique jusqu’à aujourd’hui. Cela prend quelques secondes.
+    .removed = Les personnes, les groupes et les applications d’exemple sont supprimés, avec vos modifications et leur historique inventé.
+    .kept = Les comptes, les groupes et les applications que vous avez ajoutés sont conservés, ainsi que les groupes d’exemple qu’ils utilisent. Vos actions restent dans le journal d’audit.
+sample-company-was-reset = L’entreprise fictive a été réinitialisée
+    .text = Son historique va maintenant jusqu’à aujourd’hui.
+sample-company-busy = L’entreprise fictive est momentanément indisponible
+    .text = Une autre requête est en train de la créer ou de s’y connecter. Réessayez dans un instant.
+sample-company-not-created = L’entreprise fictive n’a pas pu être créée
+    .text = Réessayez. En cas de nouvel échec, le journal du serveur en donne la raison.
+sample-company-changed = L’employée ne peut pas se connecter
+    .text = Le compte de { $name } a été désactivé, supprimé ou bloqué, ou n’a plus son jeton matériel. Réinitialisez l’entreprise fictive pour le rétablir.
+sample-company-moved = La démo a une nouvelle adresse
+    .text = Les applications d’exemple utilisent encore l’ancienne. Réinitialisez l’entreprise fictive pour les mettre à jour.
+sample-company-no-application = Cette application d’exemple a été supprimée
+    .text = Réinitialisez l’entreprise fictive pour la rétablir.
+sample-company-switch = Se connecter en tant que { $name } ?
+    .walkthrough = Cela met fin à votre découverte et supprime les facteurs que vous y avez configurés. Pour les garder, enregistrez-les d’abord dans un compte.
+    .account = Cela met fin à votre session en tant que { $address }. Votre compte reste inchangé, et vous pourrez vous y reconnecter.
+    .button = Se connecter en tant que { $name }
+    .save = Enregistrer dans un compte
+
+## Sample applications
+
+sample-application-signed-out = Aucune session n’est ouverte ici
+    .text = Cette application d’exemple vous connecte avec OpenID Connect.
+sample-application-sign-in = Se connecter avec OpenID Connect
+sample-application-hello = Bonjour, { $name }
+sample-application-level = Votre connexion est de niveau { $level } ({ $name }).
+sample-application-happened = Ce qui s’est passé
+sample-application-empty = Postern a ouvert votre session avec OpenID Connect. Cette application d’exemple n’a pas de contenu propre.
+sample-application-claims = Contenu du jeton d’identité
+sample-application-step-up = Avant une action sensible, une application peut demander un niveau plus élevé. Vous confirmez alors un facteur, ou vous en ajoutez un.
+sample-application-ask = Demander le niveau { $level }
+sample-application-again = Redemander un facteur
+sample-wiki-first-week = Votre première semaine
+    .text = Qui rencontrer, où vous installer et comment configurer votre ordinateur.
+sample-wiki-travel = Déplacements et notes de frais
+    .text = Privilégiez le train et remettez vos justificatifs dans le mois.
+sample-wiki-remote = Télétravail
+    .text = Plages communes, matériel et journées d’équipe.
+sample-wiki-explanation = Le wiki a demandé à Postern qui vous êtes, sans exiger sa propre connexion. Payroll est plus strict.
+    .button = Ouvrir Payroll
+sample-payroll = Paie de ce mois
+    .gross = Salaires bruts
+    .deductions = Impôts et cotisations
+    .net = À verser
+    .amount = { $amount } €
+sample-payroll-explanation = Payroll n’admet que le groupe finance, et seulement dans les 5 minutes qui suivent un second facteur. Un navigateur de confiance ne suffit pas. Les administrateurs définissent ces règles dans la console.
 
 ## Email code
 
@@ -2330,15 +2397,6 @@ oidc-confirm = Se connecter à { $name } ?
     .continue = Continuer avec { $address }
 oidc-bad-request = Ce lien de connexion ne fonctionne pas
     .text = L’application d’où vous venez n’est pas configurée correctement, ou le lien est incomplet. Si cela se reproduit, contactez { $contact } en indiquant cette erreur : { $error }.
-oidc-sample-link = Essayer un exemple d’application qui vous connecte avec OpenID Connect
-oidc-sample = Exemple d’application
-    .text = Cette page tient lieu de wiki ou de plateforme d’hébergement de code. Elle vous connecte avec OpenID Connect et peut demander un facteur plus fort.
-oidc-sample-sign-in = Se connecter avec OpenID Connect
-oidc-sample-claims = Contenu du jeton d’identité
-oidc-sample-step-up = Confirmation supplémentaire
-    .text = Avant une action sensible, une application peut demander un niveau plus élevé. Vous confirmez alors un facteur, ou vous en ajoutez un.
-oidc-sample-level = Demander le niveau { $level }
-oidc-sample-again = Redemander un facteur
 
 ## OpenID Connect: what operators see
 
@@ -2539,6 +2597,8 @@ console-problem-store = Le stockage est en panne
     .text = Il est peut-être plein ou en lecture seule. Le journal du serveur indique la cause.
 console-problem-mail = Le serveur de messagerie est en panne
     .text = Les codes de connexion et les invitations ne partent pas.
+console-problem-sample-history = L’historique de l’entreprise fictive n’est plus à jour
+    .text = Il s’arrête le { $day }. Une réinitialisation le prolonge jusqu’à aujourd’hui.
 console-problem-rejected =
     { $count ->
         [one] Une invitation a été rejetée
@@ -3109,7 +3169,6 @@ console-app-proxy = Proxy inverse
 console-app-source =
     .config-file = Fichier de configuration
     .rules-file = Fichier de règles
-    .demo = Démo
 console-app-none = Aucune application
     .text = Les applications utilisent OpenID Connect ou se trouvent derrière un proxy inverse.
 console-app-search = Rechercher par nom ou adresse

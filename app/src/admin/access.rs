@@ -4,13 +4,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::assurance;
-use postern_core::engine::Transaction;
+use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordId, AppPasswordValue, FactorId, FactorStrength, Issuer, Network,
     Permission, Refusal, Secret, SessionContext, User,
 };
 use postern_core::port::Count;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use postern_core::rules::step_up::MAX_PROOF_AGE;
 
 use super::error::{AdminRefusal, Result};
@@ -20,6 +21,9 @@ use crate::audit::{Action, Actor, ActorKind, ActorToken, AuditEvent};
 use crate::email::AccountChange;
 use crate::session::Notes;
 use crate::users::{SessionState, checked_name, tables};
+
+/// The session note that makes a session the demo's administrator.
+const DEMO_NOTE: &str = "/admin/demo";
 
 /// The maximum number of admin tokens of an account.
 const MAX_TOKENS: usize = 10;
@@ -94,21 +98,25 @@ impl Authorizer {
         Err(AdminRefusal::InvalidToken.into())
     }
 
-    /// Returns the demo's administrator, or `None` if the portal is no demo. It cannot grant roles, because they would
-    /// still work if the store were later used for a real portal.
-    pub(super) fn for_demo(&self, network: Network) -> Option<AdminService> {
+    /// Makes a session the demo's administrator for an hour. The sample company must exist, because its creation marks
+    /// the store as a demo's.
+    pub(crate) async fn admit_as_demo_administrator(&self, context: &SessionContext) -> Result<(), InternalError> {
+        self.notes().put_with_ttl(context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await
+    }
+
+    /// Returns the demo's administrator, if the portal is a demo and the session was admitted. It cannot manage roles,
+    /// because that needs a key that was confirmed for the role.
+    pub(super) async fn for_demo(&self, context: &SessionContext) -> Result<Option<AdminService>, InternalError> {
+        if !self.0.backend.settings.is_demo || self.notes().get::<bool>(context, DEMO_NOTE).await?.is_none() {
+            return Ok(None);
+        }
         let permissions = Permission::ALL.into_iter().filter(|it| *it != Permission::ManageRoles).collect();
-        let operator =
-            Operator { network: Some(network), permissions, ..Operator::unrestricted(ActorKind::Demo, None) };
-        self.0.backend.settings.is_demo.then(|| self.0.acting_as(operator))
+        let network = Some(context.network);
+        Ok(Some(self.0.acting_as(Operator { permissions, network, ..Operator::unrestricted(ActorKind::Demo, None) })))
     }
 
-    pub(super) fn notes(&self) -> Notes {
+    fn notes(&self) -> Notes {
         Notes::new(Arc::clone(&self.0.backend))
-    }
-
-    pub(super) fn is_demo(&self) -> bool {
-        self.0.backend.settings.is_demo
     }
 }
 

@@ -61,7 +61,7 @@ pub enum AdminRefusal {
     /// A form that needs a person was submitted without one.
     NobodyChosen,
     NoApplication,
-    /// The application is defined in a configuration file or by the demo.
+    /// The application is defined in a configuration file.
     ApplicationReadOnly,
     ApplicationNameTaken,
     TooManyApplications,

@@ -25,6 +25,8 @@ pub(super) struct Overview {
     pub passkey_applications: usize,
     pub audit_usage: Usage,
     pub is_checklist_hidden: bool,
+    /// The day on which the history of the demo's sample company ends.
+    pub last_sample_day: Option<Timestamp>,
 }
 
 /// The enabled accounts that have the role of administrator.
@@ -51,6 +53,7 @@ impl AdminService {
             passkey_applications: catalog.applications().filter(|it| it.requirement.level == level::PASSKEY).count(),
             audit_usage: self.audit.usage().await?,
             is_checklist_hidden: self.backend.store.load(&tables::checklist_hidden().untyped(), now).await?.is_some(),
+            last_sample_day: self.audit.last_sample_day().await?,
         })
     }
 

@@ -46,7 +46,6 @@ pub enum Source {
     ConfigFile,
     /// By the rules that `gate.rules_file` has for one host.
     RulesFile,
-    Demo,
 }
 
 /// A stricter level that replaces an application's level at a certain time.

@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 use super::application::{Application, OpenIdApplication, Source};
 use super::declarations::{Declarations, GateSettings, host_id};
 use super::groups::Groups;
-use super::sample;
 use crate::backend::Settings;
 
 /// What the store has.
@@ -26,7 +25,7 @@ pub(super) struct StoredRecords {
     pub unreadable: BTreeMap<String, String>,
 }
 
-/// The applications of the store, the configuration files and the demo, and the groups.
+/// The applications of the store and the configuration files, and the groups.
 pub struct Catalog {
     pub(super) declarations: Arc<Declarations>,
     pub(super) stored: Arc<StoredRecords>,
@@ -85,11 +84,8 @@ impl Catalog {
         let mut by_id = HashMap::new();
         let by_name =
             |application: &Application<GroupId>| application.map_groups(&|id| stored.groups.name(*id).cloned());
-        let sample = settings.is_demo.then(|| sample::application(&settings.origin)).flatten();
         // A declared application replaces a stored one with its client id.
-        for mut application in
-            stored.applications.iter().map(by_name).chain(declarations.to_applications()).chain(sample)
-        {
+        for mut application in stored.applications.iter().map(by_name).chain(declarations.to_applications()) {
             application.start_upcoming_level(now);
             by_id.insert(application.id.clone(), Arc::new(application));
         }

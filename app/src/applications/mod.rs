@@ -5,7 +5,7 @@
 //! | `application` | what all applications have |
 //! | `openid`, `scope`, `algorithm`, `proxy` | their connections: OpenID Connect, or a reverse proxy |
 //! | `fields` | an application as operators write it, and its validation |
-//! | `declarations`, `sample` | those of the configuration files and the demo |
+//! | `declarations` | those of the configuration files |
 //! | `groups` | the groups, by id and by name |
 //! | `catalog`, `registry` | all of that at one moment, and keeping it current on every instance |
 //! | `access` | whether an account can open an application, and why |
@@ -24,7 +24,6 @@ mod monitor;
 mod openid;
 mod proxy;
 mod registry;
-pub(crate) mod sample;
 mod scope;
 pub(crate) mod tables;
 mod warnings;

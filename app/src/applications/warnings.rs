@@ -5,7 +5,7 @@ use postern_core::rules::gate::{Member, Requirement};
 use postern_core::rules::sign_up::SignUp;
 use serde::{Deserialize, Serialize};
 
-use super::application::{Application, Source};
+use super::application::Application;
 use super::catalog::{Catalog, HostProblem};
 use super::proxy::{PathAccess, ProxyConnection};
 use crate::backend::Settings;
@@ -55,9 +55,6 @@ impl Warning {
 impl Catalog {
     /// Returns the warnings for an application, which need not be in the catalog yet.
     pub fn warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {
-        if application.source == Source::Demo {
-            return Vec::new();
-        }
         let requirements = application.requirements();
         let mut members = requirements.iter().flat_map(|requirement| &requirement.members).peekable();
         let mut paths = application.proxy().into_iter().flat_map(|proxy| &proxy.paths);

@@ -18,7 +18,7 @@ const ACR_PREFIX: &str = "urn:postern:level:";
 pub type Claims = Map<String, Value>;
 
 /// Returns the `acr` value of a level.
-pub(super) fn acr(level: u8) -> String {
+pub(crate) fn acr(level: u8) -> String {
     format!("{ACR_PREFIX}{level}")
 }
 

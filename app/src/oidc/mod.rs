@@ -8,7 +8,6 @@
 //! | `exchange`, `claims`, `keys` | the token, userinfo and revocation use cases; ID tokens and their signatures |
 //! | `logout`, `logout_page` | back-channel and RP-initiated logout |
 //! | `page`, `api` | the endpoints for browsers and for programs |
-//! | `sample` | the demo's sample application |
 //! | `tables` | what is stored |
 
 mod api;
@@ -26,25 +25,25 @@ mod page;
 pub mod path;
 mod provider;
 mod request;
-mod sample;
 mod tables;
 mod token;
 
 pub use authorization::Authorization;
 pub use claims::Claims;
+pub(crate) use claims::acr;
 pub use devices::{Device, DeviceView};
 pub use error::{ErrorCode, OAuthError, Result, UseCaseError};
 pub use exchange::{ClientCredentials, TokenResponse};
 pub use logout::{DeliveryFailure, Logout, LogoutQueue};
 pub use provider::Provider;
+pub(crate) use request::with_query;
 pub use request::{AuthorizationRequest, Callback, Parameters};
 
 use crate::ui::Routes;
 
-/// Returns all endpoints, and in the demo its sample application.
+/// Returns all endpoints.
 pub fn routes(provider: Provider) -> Routes {
-    let sample = if provider.backend.settings.is_demo { sample::routes() } else { Routes::new() };
-    Routes::from_iter([page::routes(), logout_page::routes(), sample])
+    Routes::from_iter([page::routes(), logout_page::routes()])
         .provide(provider.clone())
         .api(api::routes().with_state(provider))
 }
@@ -52,5 +51,4 @@ pub fn routes(provider: Provider) -> Routes {
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     page::samples(samples);
-    sample::samples(samples);
 }

@@ -66,7 +66,12 @@ impl Provider {
         &self.backend.settings.origin
     }
 
+    /// Returns whether an application is registered. The demo has its sample applications, although only from their
+    /// first use on.
     pub(super) async fn is_enabled(&self) -> Result<bool, InternalError> {
+        if self.backend.settings.is_demo {
+            return Ok(true);
+        }
         Ok(self.registry.current().await?.has_clients() || self.registry.refresh().await?.has_clients())
     }
 

@@ -90,7 +90,7 @@ fn encode<'a>(parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> Strin
 }
 
 /// Appends parameters to a URI, keeping its own query.
-pub(super) fn with_query<'a>(uri: &str, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
+pub(crate) fn with_query<'a>(uri: &str, parameters: impl IntoIterator<Item = (&'a str, &'a str)>) -> String {
     match encode(parameters) {
         query if query.is_empty() => uri.to_owned(),
         query => format!("{uri}{}{query}", if uri.contains('?') { '&' } else { '?' }),

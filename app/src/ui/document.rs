@@ -57,6 +57,8 @@ enum Frame {
     Site,
     /// The top bar of somebody who is signed in.
     Employee,
+    /// No header, and the stylesheet of `Employee`.
+    Bare,
     /// The sidebar of the admin console.
     Console,
 }
@@ -74,6 +76,7 @@ impl Document<'_> {
         let ChosenFrame(chosen) = use_context().unwrap_or_default();
         match chosen.get() {
             Some(PageFrame::Card) => Frame::Card,
+            Some(PageFrame::Bare) => Frame::Bare,
             Some(PageFrame::Console(_)) => Frame::Console,
             None if self.person.is_some() => Frame::Employee,
             None => Frame::Site,
@@ -84,7 +87,7 @@ impl Document<'_> {
         let ChosenFrame(chosen) = use_context()?;
         match chosen.get()? {
             PageFrame::Console(sidebar) => Some(sidebar.clone()),
-            PageFrame::Card => None,
+            PageFrame::Card | PageFrame::Bare => None,
         }
     }
 
@@ -92,7 +95,7 @@ impl Document<'_> {
         match self.frame() {
             Frame::Card => &self.assets.card_stylesheet,
             Frame::Site => &self.assets.site_stylesheet,
-            Frame::Employee => &self.assets.employee_stylesheet,
+            Frame::Employee | Frame::Bare => &self.assets.employee_stylesheet,
             Frame::Console => &self.assets.console_stylesheet,
         }
     }
@@ -134,7 +137,7 @@ impl Document<'_> {
                 link(t!("layout-activity"), Page::Activity),
             ],
             Frame::Site if self.lists_tools_in_header => self.tools.clone(),
-            Frame::Site | Frame::Card | Frame::Console => Vec::new(),
+            Frame::Site | Frame::Card | Frame::Bare | Frame::Console => Vec::new(),
         };
         links.extend(self.console.map(|page| link(t!("layout-admin"), page)));
         links

@@ -120,6 +120,11 @@ pub enum Page {
     Gate,
     /// Continues an authorization request of OpenID Connect.
     Authorization,
+    /// The demo's sample company.
+    SampleCompany,
+    /// Asks before a sign-in as the sample company's employee ends a walkthrough or a session.
+    SampleEmployee,
+    SampleReset,
     SampleApplication,
     EmailCode,
     Totp,
@@ -217,6 +222,9 @@ impl Page {
             Self::Recover => "/recover",
             Self::Gate => "/gate",
             Self::Authorization => "/oidc/continue",
+            Self::SampleCompany => "/sample-company",
+            Self::SampleEmployee => "/sample-company/employee",
+            Self::SampleReset => "/sample-company/reset",
             Self::SampleApplication => "/sample-application",
             Self::EmailCode => "/email-code",
             Self::Totp => "/totp",
@@ -261,6 +269,7 @@ pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
 pub const SIGN_OUT: &str = "/forms/sign-out";
 pub const END_SESSION: &str = "/forms/session/end";
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
+pub const OPEN_DEMO_CONSOLE: &str = "/forms/sample-company/console";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 /// The routes that take a file: they accept large bodies, and the forms among them are `multipart/form-data`.

@@ -95,7 +95,6 @@ fn WalkthroughPage(
                 {cards}
             </ol>
             {is_finished.then(|| view! { <Comparison /> })}
-            {is_demo.then(|| view! { <p><a href=Page::SampleApplication.path()>{t!("oidc-sample-link")}</a></p> })}
             <SessionFooter session=session start_over=is_finished.then_some(StartOver::PATH) />
         </SingleColumn>
     }

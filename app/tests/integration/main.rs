@@ -9,5 +9,6 @@ mod i18n;
 mod operator;
 mod quorum;
 mod rules;
+mod sample_company;
 mod security_keys;
 mod vault;

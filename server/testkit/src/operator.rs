@@ -59,7 +59,7 @@ impl Postern {
         self.redis.as_ref().expect("a portal over Redis").cli(&["dbsize"])
     }
 
-    pub async fn services(&self) -> (Services, Arc<dyn Store>) {
+    pub async fn services(&self) -> (Box<Services>, Arc<dyn Store>) {
         let store = self.process.store().await;
         let adapters = Adapters {
             store: Arc::clone(&store),
@@ -73,7 +73,7 @@ impl Postern {
         let services = Services::open(adapters, &[Secret::new(MASTER)], settings, factors::built_in(1).methods())
             .await
             .expect("the services start");
-        (services, store)
+        (Box::new(services), store)
     }
 
     /// Creates an account with a session and a TOTP factor that is throttled after wrong codes.

@@ -30,6 +30,8 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("demo-authenticator", 8 * KIB, "the demo's authenticator app: 50 references to factors"),
     ("demo-marker", KIB, "that the store has held the sample company or the demo's administrator"),
     ("portal-marker", KIB, "that a portal other than the demo has served the store"),
+    ("sample-company", 4 * KIB, "when the sample company was created, its employee and the ids of its applications"),
+    ("sample-record", KIB, "the id of something that a reset of the sample company removes, and an account's names"),
     ("outbox", 32 * KIB, "one email of the demo; a log keeps 20"),
     ("email", 32 * KIB, "one email in the queue, text and HTML"),
     ("last-email", 2 * KIB, "an address, and a mail server's reply of 300 characters"),

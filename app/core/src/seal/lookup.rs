@@ -7,6 +7,7 @@ use sha2::Sha256;
 use crate::model::Secret;
 
 /// A key for HMAC-SHA-256. It stays the same when master keys are rotated, so that stored hashes stay valid.
+#[derive(Clone)]
 pub struct LookupKey(Secret<[u8; 32]>);
 
 impl LookupKey {

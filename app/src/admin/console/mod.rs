@@ -24,18 +24,15 @@ mod settings;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
-use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
 use super::access::Authorizer;
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::service::AdminService;
 use super::views::AccountView;
+use crate::ui::path::OPEN_DEMO_CONSOLE;
 use crate::ui::prelude::*;
 use crate::ui::{RefusedForm, handle_refusal, sign_in_first};
 use crate::users::SessionState;
-
-/// The session note that makes a session the demo's administrator.
-const DEMO_NOTE: &str = "/admin/demo";
 
 pub fn routes(authorizer: &Authorizer) -> Routes {
     let routes = Routes::from_iter([
@@ -50,7 +47,6 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
         settings::routes(),
         api_tokens::routes(),
     ]);
-    let routes = if authorizer.is_demo() { routes.form::<EnterDemo>(Page::Admin, &[]) } else { routes };
     routes.provide(authorizer.clone())
 }
 
@@ -146,8 +142,7 @@ async fn authorize_session(
 ) -> Result<AdminService> {
     let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(context, state));
     if by_role.is_err()
-        && let Some(demo) = authorizer.for_demo(context.network)
-        && authorizer.notes().get::<bool>(context, DEMO_NOTE).await?.is_some()
+        && let Some(demo) = authorizer.for_demo(context).await?
     {
         return Ok(demo);
     }
@@ -193,7 +188,7 @@ async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: impl FnOnce(A
             let state = request.state().await?;
             let is_demo_visitor = site.demo && !request.context.is_signed_in();
             let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };
-            let view = no_access::no_access_view(&state, site.demo.then_some(EnterDemo::PATH));
+            let view = no_access::no_access_view(&state, site.demo.then_some(OPEN_DEMO_CONSOLE));
             Ok(Reply::page(t!("admin-title"), &[], view).status(status))
         }
     }
@@ -230,13 +225,4 @@ fn action_summary(action: String) -> ActionSummary {
 /// Names an account by what its owner cannot choose freely: the address and the user name.
 fn describe_account(account: &AccountView) -> String {
     format!("{} ({})", account.address.ascii_address, account.user_name)
-}
-
-/// Makes this session the demo's administrator. The route exists only in the demo, and nothing but a session note is
-/// written, so a store that began as a demo keeps no way in.
-#[server(prefix = "/forms", endpoint = "admin/demo", protocol = HtmlForm)]
-async fn enter_demo() -> UiResult {
-    let (request, authorizer) = context::<Authorizer>()?;
-    authorizer.notes().put_with_ttl(&request.context, DEMO_NOTE, &true, VISITOR_SESSION_LIFETIME).await?;
-    Ok(Reply::redirect(Page::Admin))
 }

@@ -43,8 +43,8 @@ pub fn key_needed_view(keys: Vec<(String, String)>, demo_form: Option<&'static s
         view! { <Fact name><p class="quiet">{t!("recovery-fingerprint")}</p><code>{fingerprint}</code></Fact> }
     };
     let facts: Vec<_> = keys.into_iter().map(fact).collect();
-    let demo =
-        demo_form.map(|action| view! { <ButtonForm action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
+    let demo = demo_form
+        .map(|action| view! { <ButtonForm once=true action label=t!("admin-demo", "button") kind=Kind::Outlined /> });
     let content = view! {
         {(!facts.is_empty()).then(|| view! { <dl class="panel">{facts}</dl> })}
         <div class="actions">
@@ -63,7 +63,7 @@ pub fn no_role_view(demo_form: Option<&'static str>) -> AnyView {
     };
     let actions = view! {
         <div class="actions">
-            <ButtonForm action label=t!("admin-demo", "button") />
+            <ButtonForm once=true action label=t!("admin-demo", "button") />
             <ButtonLink label=t!("console-cancel") href="/" kind=Kind::Quiet />
         </div>
     };

@@ -70,7 +70,7 @@ fn no_access_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame)
     let keys = || vec![("YubiKey".into(), "1A2B-3C4D".into())];
     samples.add("admin-key-needed", Page::Admin, || no_access::key_needed_view(keys(), None));
     samples.add("admin-no-role", Page::Admin, || no_access::no_role_view(None));
-    samples.add("admin-demo", Page::Admin, || no_access::no_role_view(Some("/forms/admin/demo")));
+    samples.add("admin-demo", Page::Admin, || no_access::no_role_view(Some(crate::ui::path::OPEN_DEMO_CONSOLE)));
     samples.add("admin-forbidden", Page::AdminAudit, || {
         no_access::refused_view(frame(Page::AdminAudit, Role::HelpDesk), message!("admin-no-access"))
     });

@@ -14,12 +14,17 @@ pub(super) fn is_demo() -> bool {
     use_context::<DemoEmails>().is_some()
 }
 
+/// Returns the one-time code in an email.
+pub fn code_in(email: &Email) -> Option<&str> {
+    let is_code = |line: &&str| !line.is_empty() && line.bytes().all(|byte| byte.is_ascii_digit());
+    email.text.expose().lines().map(str::trim).find(is_code)
+}
+
 /// Renders the email whose code expires at `expires_at`, with a button that submits the code to `action`.
 pub(super) fn inbox_panel(expires_at: Timestamp, action: String) -> Option<AnyView> {
     let DemoEmails(emails) = use_context()?;
     let email = emails.iter().find(|email| email.expires_at == expires_at)?;
-    let is_code = |line: &&str| !line.is_empty() && line.bytes().all(|byte| byte.is_ascii_digit());
-    let code = email.text.expose().lines().map(str::trim).find(is_code)?.to_owned();
+    let code = code_in(email)?.to_owned();
     let subject = email.subject.expose().clone();
     let digits = view! { <Digits code=code.clone() /> };
     let panel = view! {

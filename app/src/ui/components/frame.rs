@@ -17,6 +17,13 @@ pub fn CardPage(#[prop(optional, into)] class: String, children: Children) -> im
     }
 }
 
+/// A page that stands for another application. Its document has no header.
+#[component]
+pub fn BarePage(class: &'static str, children: Children) -> impl IntoView {
+    choose(PageFrame::Bare);
+    view! { <main id="page" tabindex="-1" class=class>{children()}</main> }
+}
+
 /// A page of the admin console: one panel beside the sidebar.
 #[component]
 pub fn SidebarPage(sidebar: Sidebar, children: Children) -> impl IntoView {
@@ -45,6 +52,7 @@ pub struct SidebarLink {
 
 pub(in crate::ui) enum PageFrame {
     Card,
+    Bare,
     Console(Sidebar),
 }
 

@@ -154,6 +154,5 @@ const fn source(source: Source) -> &'static str {
         Source::Store => "store",
         Source::ConfigFile => "[[apps]]",
         Source::RulesFile => "gate.rules_file",
-        Source::Demo => "demo",
     }
 }

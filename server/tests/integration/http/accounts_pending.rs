@@ -59,7 +59,7 @@ fn body(path: &str, data: &OwnerData) -> String {
             format!("client={factor}&key=Mine&old_key=Mine&secret=Mine&code=123456")
         }
         // These redirect with the form as their query.
-        path if OIDC_PAGES.contains(&path) => "client_id=postern-demo".to_owned(),
+        path if OIDC_PAGES.contains(&path) => "client_id=unknown".to_owned(),
         path if path.contains("delete") => format!("address={ADA}"),
         path if path.ends_with("/keep") => format!("keep%5B%5D={factor}"),
         _ => format!("code=123456&factor={factor}&device={device}&name=Mine&key={factor}&entry={factor}"),

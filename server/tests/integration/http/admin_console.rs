@@ -14,6 +14,7 @@ use crate::http::accounts::{ADA, GRACE, Owner, signed_in};
 use crate::http::accounts_step_up::{STALE_SECS, add_key};
 use crate::http::demo::verify_email;
 use crate::http::helpers::ADDRESS;
+use crate::http::sample_company;
 
 use Role::{Administrator, Auditor, HelpDesk};
 
@@ -216,7 +217,7 @@ async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();
     let page = browser.open("/admin").await;
-    assert!(browser.submit(&page, "/forms/admin/demo", &[]).await.text().contains("Daily sign-ins"));
+    assert!(browser.submit(&page, sample_company::CONSOLE, &[]).await.text().contains("Daily sign-ins"));
     verify_email(&mut app.browser(), "/sign-in").await;
     let id = &app.services().admin.account(&ADDRESS).await.expect("an account").id;
     assert!(may_submit(&mut browser, "person/name", &[("id", id), ("name", "Ada")]).await);

@@ -225,6 +225,8 @@ async fn fail_every_store_call(mode: FailureMode, assert: fn(&TestResponse, &str
     let mut all_requests = requests().await;
     // Without a token, these are refused before they reach the store.
     all_requests.retain(|(_, path, _)| !path.starts_with("/api/v1/admin/"));
+    // These create the sample company, in thousands of calls. Its own tests interrupt that.
+    all_requests.retain(|(_, path, _)| !path.starts_with("/forms/sample-company/"));
     assert!(all_requests.len() > 20);
     let store = Arc::new(FaultyStore::default());
     let portal = TestPortal::new(store.clone(), true).await;

@@ -25,6 +25,11 @@ pub mod forms {
     pub const BEGIN: &str = "/forms/session/begin";
 }
 
+#[track_caller]
+pub fn assert_shows(page: &TestResponse, expected: &str) {
+    assert!(page.text().contains(expected), "{expected:?} is not in {}", page.text());
+}
+
 /// Requests an email code through the API and reads it from the `email_number`th email (1-based).
 pub async fn request_email_code(app: &TestApp, browser: &mut Browser, email_number: usize) -> String {
     browser.api_post("/otp", json!({ "email": ADDRESS })).await.expect(202);

@@ -81,6 +81,7 @@ mod quorum_pages;
 mod quorum_redeal;
 mod races;
 mod refusals;
+mod sample_company;
 mod sessions;
 mod signals;
 mod store_calls;

@@ -38,12 +38,12 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     let column = |list: &Value, name: &str| -> Value {
         list.as_array().expect("a list").iter().map(|application| application[name].clone()).collect()
     };
-    assert_eq!(column(&list, "name"), json!(["Chat", "Forge", "Phone", "Sample application", "Wiki"]));
-    assert_eq!(column(&list, "source"), json!(["store", "config-file", "store", "demo", "store"]));
-    assert_eq!(column(&list, "level"), json!([2, 2, 2, 1, 3]));
+    assert_eq!(column(&list, "name"), json!(["Chat", "Forge", "Phone", "Wiki"]));
+    assert_eq!(column(&list, "source"), json!(["store", "config-file", "store", "store"]));
+    assert_eq!(column(&list, "level"), json!([2, 2, 2, 3]));
     let settings = column(&list, "settings");
-    assert_eq!(column(&settings, "public"), json!([false, true, true, true, false]));
-    assert_eq!((&settings[4]["who"], &settings[4]["fresh"]), (&json!(["group:staff", "@example.net"]), &json!(600)));
+    assert_eq!(column(&settings, "public"), json!([false, true, true, false]));
+    assert_eq!((&settings[3]["who"], &settings[3]["fresh"]), (&json!(["group:staff", "@example.net"]), &json!(600)));
     let table = expect("apps list", 0, &format!("{client_id}  3      group:staff, @example.net  store       {URI}"));
     assert!(!table.contains(secret) && !list.to_string().contains(secret));
 
@@ -51,7 +51,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     expect("apps remove chat", 0, "Done.");
     expect("apps remove Wiki", 1, "no such application");
     expect("apps remove Forge", 1, "configuration file");
-    assert_eq!(column(&json("apps list"), "name"), json!(["Forge", "Phone", "Sample application"]));
+    assert_eq!(column(&json("apps list"), "name"), json!(["Forge", "Phone"]));
 
     let signs_from = |line: &str| json(line)["signs_from"].as_str().expect("a time").to_owned();
     let first = signs_from("apps rotate-keys --drop-old");

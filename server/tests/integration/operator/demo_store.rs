@@ -1,11 +1,27 @@
 //! The store of a demo when a mail server is configured later, and that of a real portal when none is.
 
 use data_encoding::BASE64;
-use testkit::operator::{MASTER, Postern};
+use testkit::operator::{ADA, MASTER, Postern};
 use testkit::process::Process;
 
 const REAL_PORTAL: [(&str, &str); 2] =
     [("POSTERN_SMTP_URL", "smtp://localhost:1"), ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>")];
+
+#[tokio::test(flavor = "multi_thread")]
+async fn real_portal_refuses_a_store_with_the_sample_company_and_says_what_to_do() {
+    for postern in [Postern::without_store(), Postern::redis()] {
+        let (services, store) = postern.services().await;
+        services.sample_company.create().await.expect("a company");
+        drop((services, store));
+        for command in [&["serve"][..], &["check-config", "--connect"]] {
+            let (status, output) = postern.run(command, &REAL_PORTAL, &[]);
+            assert_ne!(status, 0, "{output}");
+            assert!(output.contains("only the demo may use it") && output.contains("postern init"), "{output}");
+        }
+        let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
+        assert_eq!(status, 0, "{output}");
+    }
+}
 
 #[test]
 fn demo_refuses_a_store_that_a_real_portal_has_served_and_says_what_to_do() {
@@ -34,4 +50,20 @@ fn demo_stops_when_a_real_portal_joins_it_on_redis() {
     let _real = Process::start(&[REAL_PORTAL, [("POSTERN_REDIS_URL", &url), ("POSTERN_MASTER_KEY", &key)]].concat());
     demo.process.wait_for_line("a real portal has begun to use the store");
     assert_eq!(demo.process.wait_for_exit(), Some(1));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_of_the_sample_company_does_not_replace_a_real_portal_on_redis() {
+    let demo = Postern::without_store();
+    demo.services().await.0.sample_company.create().await.expect("a company");
+    let file = demo.process.data_dir().join("demo.backup");
+    let file = file.to_str().expect("a path");
+    let (status, output) = demo.run(&["backup", file], &[], &[]);
+    assert_eq!(status, 0, "{output}");
+
+    let real = Postern::redis().with_account().await;
+    let (status, output) = real.run(&["restore", file, "--replace", "--discard-newer"], &REAL_PORTAL, &[]);
+    assert!(status == 1 && output.contains("Nothing was changed"), "{output}");
+    let (status, output) = real.run(&["accounts", "show", ADA], &REAL_PORTAL, &[]);
+    assert_eq!(status, 0, "{output}");
 }

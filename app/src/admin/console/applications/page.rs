@@ -88,7 +88,6 @@ pub fn source_name(source: Source) -> Option<String> {
         Source::Store => None,
         Source::ConfigFile => Some(t!("console-app-source", "config-file")),
         Source::RulesFile => Some(t!("console-app-source", "rules-file")),
-        Source::Demo => Some(t!("console-app-source", "demo")),
     }
 }
 

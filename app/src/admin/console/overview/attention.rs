@@ -1,5 +1,7 @@
 //! What needs attention, the most urgent first. A problem has at most one action, which depends on the role.
 
+use std::time::Duration;
+
 use postern_core::model::Permission;
 
 use super::Report;
@@ -13,6 +15,9 @@ use crate::i18n::{self, Message};
 use crate::ui::prelude::*;
 use crate::users::AccountStatus;
 
+/// From this age on, the chart of a demo has a noticeable gap.
+const OLD_SAMPLE_HISTORY: Duration = Duration::from_hours(7 * 24);
+
 struct Problem {
     icon: IconName,
     tone: Tone,
@@ -24,6 +29,7 @@ pub fn panel(frame: &Frame, report: &Report) -> AnyView {
     let problems = [
         store(report),
         mail_server(report),
+        old_sample_history(frame, &report.overview),
         rejected_invitations(frame, &report.rejected),
         not_enrolled(frame, &report.overview),
         single_administrator(frame, &report.overview.administrators),
@@ -62,6 +68,16 @@ fn mail_server(report: &Report) -> Option<Problem> {
         tone: Tone::Negative,
         message: message!("console-problem-mail"),
         action: Some(NavLink::new(t!("console-check-mail-server"), Page::AdminSettings.path())),
+    })
+}
+
+fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {
+    let last_day = overview.last_sample_day?;
+    (frame.now >= last_day + OLD_SAMPLE_HISTORY).then(|| Problem {
+        icon: IconName::Users,
+        tone: Tone::Warning,
+        message: message!("console-problem-sample-history", day = i18n::time::day(last_day)),
+        action: Some(NavLink::new(t!("sample-company-reset"), Page::SampleReset.path())),
     })
 }
 

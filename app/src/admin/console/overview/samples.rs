@@ -36,6 +36,7 @@ fn empty() -> Report {
         passkey_applications: 0,
         audit_usage: Usage { bytes: 0, change_bytes: 0, max_bytes: 1_000 },
         is_checklist_hidden: false,
+        last_sample_day: None,
     };
     Report { overview, rejected: RejectedInvitations::default(), health: healthy(), store_memory: None, backups: None }
 }
@@ -50,6 +51,7 @@ fn troubled() -> Report {
         passkey_applications: 1,
         audit_usage: Usage { bytes: 900, change_bytes: 100, max_bytes: 1_000 },
         is_checklist_hidden: false,
+        last_sample_day: None,
     };
     let backups = Some(BackupStatus { interval: DAY, age: Some(DAY * 9) });
     let store = StoreStatus { is_up: false, ..healthy().store };

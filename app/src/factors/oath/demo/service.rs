@@ -2,7 +2,7 @@
 //!
 //! An entry refers to a factor and holds no secret, so it stops working when the factor is deleted. Only the browser
 //! that enrolled a factor gets an entry: in the demo anybody can read the email codes of any address, and that must not
-//! be enough to pass the second factor.
+//! be enough to pass the second factor. The one exception is the token of the sample company's employee.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -50,7 +50,7 @@ pub enum MovingFactor {
 
 impl DemoCode {
     /// Returns `None` for factors other than TOTP and HOTP. The HOTP token skips the codes that the server has consumed.
-    fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
+    pub(crate) fn new(record: &FactorRecord, token_counter: u64, now: Timestamp) -> Result<Option<Self>> {
         let (key, account, moving_factor) = if record.kind == totp::KIND {
             let state = totp::State::read(&record.state)?;
             let step = state.step(now);

@@ -11,6 +11,7 @@ use crate::http::accounts::{ADA, GRACE, signed_in};
 use crate::http::accounts_step_up::STALE_SECS;
 use crate::http::admin_console::{operator, operator_with_key};
 use crate::http::gate;
+use crate::http::helpers::assert_shows;
 use crate::http::oidc::client::{
     ALL_SCOPES, CALLBACK, Client, DISCOVERY, PKCE, SILENT, VERIFIER, assert_error, assert_error_page, click, declare,
     settings, url,
@@ -62,11 +63,6 @@ fn behind_proxy(name: &str, host: &str, level: u8) -> ApplicationFields {
         level: Some(level),
         ..ApplicationFields::default()
     }
-}
-
-#[track_caller]
-fn assert_shows(page: &TestResponse, expected: &str) {
-    assert!(page.text().contains(expected), "{expected:?} is not in {}", page.text());
 }
 
 #[tokio::test]

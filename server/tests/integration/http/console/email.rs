@@ -10,6 +10,7 @@ use testkit::wait;
 
 use crate::http::accounts::{ADA, GRACE};
 use crate::http::admin_console::operator;
+use crate::http::sample_company;
 
 const SETTINGS: &str = "/admin/settings";
 const TEST_ADDRESS: &str = "/forms/admin/settings/test-email";
@@ -139,7 +140,7 @@ async fn test_email_of_the_demo_is_shown_in_its_outbox() {
     let app = TestApp::demo(Backend::Embedded).await;
     let mut browser = app.browser();
     let page = browser.open("/admin").await;
-    browser.submit(&page, "/forms/admin/demo", &[]).await;
+    browser.submit(&page, sample_company::CONSOLE, &[]).await;
     assert!(send_test(&mut browser, GRACE).await.text().contains("The test email is in the demo"));
     assert!(browser.open("/outbox").await.text().contains(GRACE));
 }

@@ -15,6 +15,7 @@ use testkit::smtp::SmtpBehavior;
 use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
 use crate::http::accounts_step_up::add_key;
 use crate::http::admin_console::{operator, register_application};
+use crate::http::sample_company;
 
 const SINGLE_ADMINISTRATOR: &str = "There is only one administrator";
 
@@ -76,13 +77,14 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
 }
 
 #[tokio::test]
-async fn empty_store_has_no_problem_and_no_chart() {
+async fn month_without_sign_ins_has_no_chart() {
     let app = TestApp::demo(Backend::Embedded).await;
+    app.services().sample_company.create().await.expect("a company");
+    app.advance(31 * 24 * 3600);
     let mut browser = app.browser();
     let page = browser.open("/admin").await;
-    let overview = browser.submit(&page, "/forms/admin/demo", &[]).await;
-    let expected = ["Nothing needs attention", "Nobody has signed in during this time", "Nobody is active yet"];
-    assert_eq!(overview.texts(".overview .empty"), expected);
+    let overview = browser.submit(&page, sample_company::CONSOLE, &[]).await;
+    assert_eq!(overview.texts(".overview .empty"), ["Nobody has signed in during this time"]);
     assert!(!overview.text().contains("second administrator"), "the demo cannot grant roles");
 }
 

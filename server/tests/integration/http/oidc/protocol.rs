@@ -27,10 +27,9 @@ async fn provider_is_off_while_no_application_is_registered() {
     let app = TestApp::open(Backend::Embedded).await;
     let statuses = async || [app.api_client().get(DISCOVERY).await.status, app.api_client().get(JWKS).await.status];
     assert_eq!(statuses().await, [404; 2]);
-    let unknown = Client::new(app.api_client(), "postern-demo", "secret");
+    let unknown = Client::new(app.api_client(), "unknown", "secret");
     assert_error_page(&unknown.authorize(&mut app.browser(), &[]).await);
     assert_error(&unknown.redeem("code", &[]).await, 401, "invalid_client");
-    assert_eq!(app.browser().get("/sample-application").await.status, 404);
     Client::register(&app, settings("Wiki")).await;
     assert_eq!(statuses().await, [200; 2]);
     app.services().admin.remove_application("Wiki").await.expect("an application");

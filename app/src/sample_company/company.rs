@@ -1,0 +1,178 @@
+//! The people, groups and applications of the sample company. Like anything that an operator enters, they are not
+//! translated.
+
+use postern_core::model::Role;
+
+/// The name of the sample company.
+pub const NAME: &str = "Alder & Finch";
+
+/// A domain that is reserved for examples (RFC 2606 §2).
+pub(super) const DOMAIN: &str = "alder-finch.example";
+
+/// The person as whom visitors sign in. She has a hardware token, because two browsers cannot use the same code of an
+/// authenticator app, and the next one takes 30 seconds.
+pub(super) const EMPLOYEE: &str = "Zoë Martin";
+
+/// How many days before its creation the company began to use Postern.
+pub(super) const HISTORY_DAYS: u64 = 30;
+
+/// The group that everybody is in.
+pub(super) const STAFF: &str = "staff";
+
+pub(super) struct Group {
+    pub name: &'static str,
+    pub description: &'static str,
+}
+
+pub(super) const GROUPS: [Group; 6] = [
+    Group { name: STAFF, description: "All employees" },
+    Group { name: "engineering", description: "Developers and designers" },
+    Group { name: "finance", description: "Accounting and payroll" },
+    Group { name: "it", description: "Administrators and the help desk" },
+    Group { name: "sales", description: "Sales and marketing" },
+    Group { name: "support", description: "Customer support" },
+];
+
+pub(super) struct Application {
+    /// Identifies the application in its URL.
+    pub slug: &'static str,
+    pub name: &'static str,
+    pub description: &'static str,
+    /// The groups that it admits. Without any, it admits every account, so that visitors can try it with their own.
+    pub groups: &'static [&'static str],
+    pub level: u8,
+    /// Within how many seconds a factor must have been verified.
+    pub fresh: Option<u64>,
+}
+
+pub(super) const WIKI: &str = "wiki";
+pub(super) const PAYROLL: &str = "payroll";
+/// The application that has announced a stricter level.
+pub(super) const REPORTS: &str = "reports";
+
+/// All use OpenID Connect, because forward auth needs HTTPS and a reverse proxy.
+pub(super) static APPLICATIONS: [Application; 9] = [
+    Application::new("banking", "Banking", "Payments and statements", &["finance"], 3),
+    Application::new("canteen", "Canteen", "This week’s menu", &[], 1),
+    Application::new("chat", "Chat", "Team messages", &[STAFF], 2),
+    Application::new("customers", "Customers", "Contacts and tickets", &["sales", "support"], 2),
+    Application::new("expenses", "Expenses", "Claims and receipts", &[STAFF], 2),
+    Application { fresh: Some(300), ..Application::new(PAYROLL, "Payroll", "Salaries and payslips", &["finance"], 2) },
+    Application::new(REPORTS, "Reports", "Sales and budgets", &["finance", "sales"], 2),
+    Application::new("source-code", "Source code", "Repositories and reviews", &["engineering", "it"], 3),
+    Application::new(WIKI, "Wiki", "Handbook and guides", &[STAFF], 1),
+];
+
+impl Application {
+    const fn new(
+        slug: &'static str,
+        name: &'static str,
+        description: &'static str,
+        groups: &'static [&'static str],
+        level: u8,
+    ) -> Self {
+        Self { slug, name, description, groups, level, fresh: None }
+    }
+
+    pub fn admits(&self, person: &Person) -> bool {
+        self.groups.is_empty() || self.groups.contains(&STAFF) || self.groups.contains(&person.team)
+    }
+}
+
+/// A person's strongest way to sign in.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Method {
+    Email,
+    App,
+    Token,
+    Passkey,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Status {
+    /// Has not accepted the invitation yet.
+    Invited,
+    Active,
+    Disabled {
+        days_ago: u64,
+    },
+}
+
+pub(super) struct Person {
+    pub name: &'static str,
+    /// The part of the address before the `@`.
+    pub mailbox: &'static str,
+    /// Their group besides [`STAFF`].
+    pub team: &'static str,
+    pub method: Method,
+    pub invited_days_ago: u64,
+    pub status: Status,
+    /// Needs [`Method::Passkey`].
+    pub role: Option<Role>,
+}
+
+impl Person {
+    const fn new(
+        name: &'static str,
+        mailbox: &'static str,
+        team: &'static str,
+        method: Method,
+        invited_days_ago: u64,
+    ) -> Self {
+        Self { name, mailbox, team, method, invited_days_ago, status: Status::Active, role: None }
+    }
+
+    const fn with_role(self, role: Role) -> Self {
+        Self { role: Some(role), ..self }
+    }
+
+    const fn with_status(self, status: Status) -> Self {
+        Self { status, ..self }
+    }
+}
+
+pub(super) static PEOPLE: [Person; 43] = [
+    Person::new("Ada Okafor", "ada", "it", Method::Passkey, 29).with_role(Role::Administrator),
+    Person::new("Henrik Lund", "henrik", "it", Method::Passkey, 29).with_role(Role::Administrator),
+    Person::new("Priya Nair", "priya", "it", Method::Passkey, 29).with_role(Role::HelpDesk),
+    Person::new(EMPLOYEE, "zoe", "finance", Method::Token, 28),
+    Person::new("Bruno Keller", "bruno", "finance", Method::Passkey, 28),
+    Person::new("Carmen Ruiz", "carmen", "finance", Method::App, 28),
+    Person::new("Ingrid Solberg", "ingrid", "finance", Method::Passkey, 28).with_role(Role::Auditor),
+    Person::new("Tomasz Wójcik", "tomasz", "finance", Method::App, 28),
+    Person::new("Yusuf Demir", "yusuf", "finance", Method::Token, 27),
+    Person::new("Aiko Tanaka", "aiko", "engineering", Method::Passkey, 29),
+    Person::new("Daniel Mensah", "daniel", "engineering", Method::Passkey, 29),
+    Person::new("Elena Petrova", "elena", "engineering", Method::Passkey, 29),
+    Person::new("Felix Brandt", "felix", "engineering", Method::App, 29),
+    Person::new("Grace Liu", "grace", "engineering", Method::Passkey, 29),
+    Person::new("Ivan Horvat", "ivan", "engineering", Method::Passkey, 28),
+    Person::new("Leila Haddad", "leila", "engineering", Method::Passkey, 28),
+    Person::new("Mateo Silva", "mateo", "engineering", Method::Passkey, 28),
+    Person::new("Nora Lindqvist", "nora", "engineering", Method::Passkey, 27),
+    Person::new("Omar Farouk", "omar", "engineering", Method::App, 27),
+    Person::new("Sanjay Rao", "sanjay", "engineering", Method::Passkey, 15),
+    Person::new("Wen Zhao", "wen", "engineering", Method::Passkey, 8),
+    Person::new("Amara Diallo", "amara", "sales", Method::Passkey, 26),
+    Person::new("Chloé Dubois", "chloe", "sales", Method::App, 26),
+    Person::new("Diego Herrera", "diego", "sales", Method::App, 26),
+    Person::new("Emma Walsh", "emma", "sales", Method::Passkey, 26),
+    Person::new("Jonas Weber", "jonas", "sales", Method::App, 26),
+    Person::new("Katarina Novak", "katarina", "sales", Method::App, 25),
+    Person::new("Liam O’Connor", "liam", "sales", Method::Email, 25),
+    Person::new("Marta Costa", "marta", "sales", Method::Passkey, 25),
+    Person::new("Victor Hansen", "victor", "sales", Method::App, 25).with_status(Status::Disabled { days_ago: 6 }),
+    Person::new("Beatriz Almeida", "beatriz", "support", Method::App, 24),
+    Person::new("Farah Aziz", "farah", "support", Method::Passkey, 24),
+    Person::new("George Adeyemi", "george", "support", Method::Token, 24),
+    Person::new("Hana Kim", "hana", "support", Method::Passkey, 24),
+    Person::new("Jamal Carter", "jamal", "support", Method::App, 24),
+    Person::new("Lucia Romano", "lucia", "support", Method::App, 23),
+    Person::new("Noah Visser", "noah", "support", Method::Email, 23),
+    Person::new("Rosa Jiménez", "rosa", "support", Method::App, 23),
+    Person::new("Samuel Eze", "samuel", "support", Method::App, 12),
+    Person::new("Thea Nilsen", "thea", "support", Method::Email, 4),
+    Person::new("Pavel Dvořák", "pavel", "engineering", Method::Email, 2).with_status(Status::Invited),
+    Person::new("Sofia Marino", "sofia", "sales", Method::Email, 1).with_status(Status::Invited),
+    Person::new("Uma Patel", "uma", "support", Method::Email, 1).with_status(Status::Invited),
+];

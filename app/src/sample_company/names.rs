@@ -1,0 +1,30 @@
+//! The names and ids that the company's records get in a portal, where visitors may have taken the usual names.
+
+use std::collections::BTreeMap;
+
+use postern_core::model::GroupName;
+
+/// How many variants of a name are tried if visitors have taken it.
+const MAX_VARIANTS: u32 = 100;
+
+/// The groups and applications that were created for the company.
+#[derive(Default)]
+pub(super) struct Registrations {
+    /// The actual name of each group, by its usual name.
+    pub groups: BTreeMap<&'static str, GroupName>,
+    /// The id of each application, by its slug.
+    pub applications: BTreeMap<String, String>,
+}
+
+impl Registrations {
+    /// Returns the actual names of these groups.
+    pub fn group_names(&self, names: &[&str]) -> Vec<GroupName> {
+        names.iter().filter_map(|name| self.groups.get(name).cloned()).collect()
+    }
+}
+
+/// Returns a name, followed by its variants for when it is taken: `sales`, `sales-2`, and so on.
+pub(super) fn numbered(name: &'static str, separator: &'static str) -> impl Iterator<Item = String> {
+    let variants = (2..=MAX_VARIANTS).map(move |number| format!("{name}{separator}{number}"));
+    std::iter::once(name.to_owned()).chain(variants)
+}

@@ -1,0 +1,58 @@
+//! Keeps a simulation from sending emails and from using up rate limits.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use postern_core::model::Timestamp;
+use postern_core::port::{Commit, Count, Key, Lane, NewJob, Store, StoreDecorator, StoreError, Window, WriteOutcome};
+
+/// A store that queues no email, and counts nothing against a rate limit. Failed attempts are counted as usual.
+pub(super) struct OfflineStore {
+    inner: Arc<dyn Store>,
+    last_email: Mutex<Option<NewJob>>,
+}
+
+impl OfflineStore {
+    pub fn new(inner: Arc<dyn Store>) -> Self {
+        Self { inner, last_email: Mutex::default() }
+    }
+
+    /// Removes and returns the email that would have been queued last.
+    pub fn take_email(&self) -> Option<NewJob> {
+        self.last_email().take()
+    }
+
+    fn last_email(&self) -> MutexGuard<'_, Option<NewJob>> {
+        self.last_email.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl StoreDecorator for OfflineStore {
+    fn inner(&self) -> &dyn Store {
+        &*self.inner
+    }
+
+    async fn commit(&self, mut commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
+        let email = commit.jobs.extract_if(.., |job| is_email(job)).last();
+        let outcome = self.inner.commit(commit, now).await?;
+        if email.is_some() && outcome != WriteOutcome::Conflict {
+            *self.last_email() = email;
+        }
+        Ok(outcome)
+    }
+
+    async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<(), StoreError> {
+        if !is_email(&job) {
+            return self.inner.enqueue(job, now).await;
+        }
+        *self.last_email() = Some(job);
+        Ok(())
+    }
+
+    async fn count(&self, _: &Key, _: &Window, _: Timestamp) -> Result<Count, StoreError> {
+        Ok(Count::Within(1))
+    }
+}
+
+const fn is_email(job: &NewJob) -> bool {
+    matches!(job.lane, Lane::Urgent | Lane::Bulk | Lane::Mass)
+}

@@ -1,0 +1,66 @@
+//! What the sample company stores about itself. It is identity data, so that it joins the commits that it describes.
+
+use std::collections::BTreeMap;
+
+use postern_core::engine::RecordKey;
+use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId, UserName};
+use postern_core::port::{IndexRange, Key, Order};
+use serde::{Deserialize, Serialize};
+
+const RECORDS: &str = "sample-record";
+
+#[derive(Serialize, Deserialize)]
+pub(super) enum State {
+    /// An instance is creating the company, or has died while doing so.
+    Creating {
+        lease_ends_at: Timestamp,
+    },
+    Ready(Company),
+}
+
+/// A sample company that was created completely.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Company {
+    pub created_at: Timestamp,
+    /// The public origin at that time, which is part of the applications' URLs.
+    pub origin: String,
+    pub employee: UserId,
+    /// The id of each application, by its slug.
+    pub applications: BTreeMap<String, String>,
+}
+
+/// Something that was created for the sample company, and that a reset removes.
+#[derive(Serialize, Deserialize)]
+pub(super) enum SampleRecord {
+    /// An account, with the address and the user name that it was given. Both stay reserved after a deletion.
+    Account {
+        id: UserId,
+        address: EmailAddress,
+        user_name: UserName,
+    },
+    Group(GroupId),
+    Application(String),
+}
+
+fn slot() -> String {
+    Key::identity_slot("sample-company")
+}
+
+pub(super) fn state() -> RecordKey<State> {
+    RecordKey::new(slot(), "sample-company")
+}
+
+/// The entry for a record. The commit that creates the record also writes its entry.
+pub(super) fn entry(record: &SampleRecord) -> RecordKey<SampleRecord> {
+    let id = match record {
+        SampleRecord::Account { id, .. } => id.to_string(),
+        SampleRecord::Group(id) => id.to_string(),
+        SampleRecord::Application(id) => id.clone(),
+    };
+    RecordKey::ordered(slot(), RECORDS, id)
+}
+
+/// All entries: those of one company, and of earlier groups that visitors still use. They fit one page.
+pub(super) fn entries() -> IndexRange {
+    IndexRange { slot: slot(), index: RECORDS.to_owned(), order: Order::Ascending, after: None, limit: 1_000 }
+}

@@ -1,0 +1,310 @@
+//! Creating and resetting the demo's sample company, and what that means for its store.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::TryStreamExt as _;
+use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat, GroupFields};
+use postern_app::applications::ApplicationFields;
+use postern_app::backend::Settings;
+use postern_app::maintenance::{NotReady, OpenError};
+use postern_app::sample_company::{CompanyRefusal, UseCaseError};
+use postern_app::users::Invitee;
+use postern_core::model::{Language, Timestamp};
+use postern_core::testing::MemoryStore;
+use serde_json::Value;
+
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, ResultExt as _, TestApp, after};
+
+const ZOE: &str = "zoe@alder-finch.example";
+const PEOPLE: usize = 43;
+const DAY: Duration = Duration::from_hours(24);
+
+/// Enough store calls for the groups, the applications and some of the people.
+const CALLS_OF_A_PART: u64 = 1_000;
+
+fn demo_settings() -> Settings {
+    Settings { is_demo: true, ..Settings::default() }
+}
+
+async fn company() -> TestApp {
+    let app = TestApp::with(demo_settings()).await;
+    create(&app).await;
+    app
+}
+
+async fn create(app: &TestApp) {
+    app.portal.sample_company.create().await.expect("a company");
+}
+
+async fn reset(app: &TestApp) {
+    app.portal.sample_company.reset().await.expect("a company");
+}
+
+async fn count_people(app: &TestApp, status: Option<&str>) -> usize {
+    let query = AccountQuery { status: status.map(str::to_owned), ..AccountQuery::default() };
+    app.portal.admin.accounts(&query, None).await.done().total
+}
+
+async fn group_names(app: &TestApp) -> Vec<String> {
+    app.portal.admin.groups().await.done().into_iter().map(|group| group.name).collect()
+}
+
+async fn application_names(app: &TestApp) -> Vec<String> {
+    app.portal.admin.applications().await.done().into_iter().map(|application| application.name).collect()
+}
+
+/// Returns the events that match, oldest first.
+async fn events(app: &TestApp, query: &AuditQuery) -> Vec<Value> {
+    let export = app.portal.admin.export_audit_log(query, ExportFormat::Jsonl).await.done();
+    let lines: String = export.try_collect().await.expect("an export");
+    lines.lines().map(|line| serde_json::from_str(line).expect("an event")).collect()
+}
+
+async fn count_events(app: &TestApp, action: &str) -> usize {
+    events(app, &AuditQuery { action: Some(action.to_owned()), ..AuditQuery::default() }).await.len()
+}
+
+async fn assert_log_verifies(app: &TestApp) {
+    app.portal.audit.chain_pending().await.expect("a store");
+    assert_eq!(app.portal.admin.verify_audit_log().await.done().problems, Vec::<String>::new());
+}
+
+/// Asserts that the store has exactly one company, under its usual names.
+async fn assert_one_company(app: &TestApp) {
+    assert_eq!(count_people(app, None).await, PEOPLE);
+    assert_eq!(group_names(app).await, ["engineering", "finance", "it", "sales", "staff", "support"]);
+    assert_eq!(application_names(app).await.len(), 9);
+    assert_eq!(app.portal.admin.account(&ZOE).await.done().user_name, "zoe");
+    assert_eq!(count_events(app, "invitation.sent").await, PEOPLE);
+    assert_log_verifies(app).await;
+}
+
+async fn invite(app: &TestApp, address: &str, groups: &[&str]) -> String {
+    let groups = groups.iter().map(|name| name.parse().expect("a name")).collect();
+    let invitee = Invitee { groups, ..Invitee::new(address.parse().expect("an address"), Language::English) };
+    app.portal.admin.invite(invitee).await.done();
+    app.portal.admin.account(&address).await.done().id
+}
+
+async fn register(app: &TestApp, name: &str, who: &str) -> String {
+    let fields = ApplicationFields {
+        name: Some(name.to_owned()),
+        who: Some(vec![who.to_owned()]),
+        redirect_uris: Some(vec!["https://own.example.org/callback".to_owned()]),
+        ..ApplicationFields::default()
+    };
+    app.portal.admin.register_application(&fields).await.done().id
+}
+
+async fn is_refused_as_real_portal(store: &Arc<MemoryStore>) -> bool {
+    match TestApp::try_start(Arc::clone(store), Settings::default()).await {
+        Ok(_) => false,
+        Err(OpenError::UsedByDemo) => true,
+        Err(error) => panic!("{error}"),
+    }
+}
+
+#[tokio::test]
+async fn company_has_people_in_every_state_and_applications_of_every_level() {
+    let app = company().await;
+    assert_one_company(&app).await;
+    for (status, expected) in [("invited", 3), ("disabled", 1), ("not-enrolled", 3), ("has-role", 4), ("rejected", 0)] {
+        assert_eq!(count_people(&app, Some(status)).await, expected, "{status}");
+    }
+    let applications = app.portal.admin.applications().await.done();
+    assert_eq!(applications.iter().map(|it| it.level).collect::<BTreeSet<_>>(), BTreeSet::from([1, 2, 3]));
+    assert!(applications.iter().all(|it| it.last_request_at.is_some()), "{applications:?}");
+    assert!(!app.portal.admin.application("Banking").await.done().refusals.is_empty());
+    assert!(app.emails().await.is_empty(), "no email is queued");
+}
+
+#[tokio::test]
+async fn history_covers_a_month_and_is_ordered_with_the_newer_events_of_the_log() {
+    let app = TestApp::with(demo_settings()).await;
+    invite(&app, ADA, &[]).await;
+    assert_log_verifies(&app).await;
+    create(&app).await;
+
+    let all = events(&app, &AuditQuery::default()).await;
+    let time = |event: &Value| event["time"].as_str().expect("a time").parse().expect("a time");
+    let times: Vec<Timestamp> = all.iter().map(time).collect();
+    assert!(times.is_sorted() && times.iter().all(|at| *at <= app.now()));
+    assert!(times.iter().map(|at| at.iso_day()).collect::<BTreeSet<_>>().len() > 22);
+    let methods: BTreeSet<_> = all.iter().filter_map(|event| event["factor"].as_str()).collect();
+    assert_eq!(methods.len(), 4, "{methods:?}");
+
+    let since = app.now() - 14 * DAY;
+    let until = app.now() - 7 * DAY;
+    let week = AuditQuery { since: Some(since.rfc3339()), until: Some(until.rfc3339()), ..AuditQuery::default() };
+    let expected = times.iter().filter(|at| (since..until).contains(at)).count();
+    assert!(expected > 50);
+    assert_eq!(events(&app, &week).await.len(), expected);
+    assert_log_verifies(&app).await;
+}
+
+#[tokio::test]
+async fn two_first_uses_at_once_create_one_company() {
+    let app = TestApp::with(demo_settings()).await;
+    tokio::join!(create(&app), create(&app));
+    assert_one_company(&app).await;
+}
+
+#[tokio::test]
+async fn second_instance_leaves_the_creation_to_the_first() {
+    let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
+    let other = app.second_instance().await;
+    let ((), second) = tokio::join!(create(&app), after(100, other.portal.sample_company.create()));
+    assert!(matches!(second, Err(UseCaseError::Refused(CompanyRefusal::Busy))), "{second:?}");
+    create(&other).await;
+    assert_one_company(&other).await;
+}
+
+#[tokio::test]
+async fn instance_that_has_lost_its_lease_writes_nothing_more() {
+    let app = TestApp::with(Settings { is_store_shared: true, ..demo_settings() }).await;
+    let other = app.second_instance().await;
+    let take_over = async {
+        app.advance(Duration::from_mins(2));
+        create(&other).await;
+    };
+    let (first, ()) = tokio::join!(app.portal.sample_company.create(), after(100, take_over));
+    assert!(first.is_err());
+    assert_one_company(&other).await;
+}
+
+#[tokio::test]
+async fn interrupted_creation_has_marked_the_store_and_is_redone_by_the_next_use() {
+    let app = TestApp::with(demo_settings()).await;
+    app.store.fail_after(CALLS_OF_A_PART);
+    app.portal.sample_company.create().await.expect_err("an outage");
+    app.store.set_down(false);
+    assert!(count_people(&app, None).await > 0);
+    assert!(is_refused_as_real_portal(&app.store).await);
+
+    let restarted = app.second_instance().await;
+    create(&restarted).await;
+    assert_one_company(&restarted).await;
+}
+
+#[tokio::test]
+async fn reset_undoes_changes_without_doubling_the_history() {
+    let app = company().await;
+    let admin = &app.portal.admin;
+    let sign_ins = count_events(&app, "session.signed_in").await;
+    assert!(sign_ins > 150, "{sign_ins}");
+    admin.delete_account(&ZOE).await.done();
+    admin.set_address(&"bruno@alder-finch.example", &ADA.parse().expect("an address")).await.done();
+    admin.remove_application("Wiki").await.done();
+    let renamed = GroupFields { name: Some("money".to_owned()), description: None };
+    admin.change_group(&"finance".parse().expect("a name"), &renamed).await.done();
+
+    reset(&app).await;
+    assert_one_company(&app).await;
+    assert_eq!(count_events(&app, "session.signed_in").await, sign_ins);
+    assert_eq!(count_events(&app, "account.deleted").await, 1, "what the visitor did stays");
+    assert_eq!(count_events(&app, "audit.events_dropped").await, 1);
+    invite(&app, ADA, &[]).await;
+}
+
+#[tokio::test]
+async fn own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups_that_they_use() {
+    let app = TestApp::with(demo_settings()).await;
+    let own_zoe = invite(&app, ZOE, &["finance"]).await;
+    let own_wiki = register(&app, "Wiki", "group:finance").await;
+    create(&app).await;
+    let member = invite(&app, "new@alder-finch.example", &["sales"]).await;
+    let own_forge = register(&app, "Forge", "group:engineering").await;
+    let groups = group_names(&app).await;
+    assert_eq!(groups, ["engineering", "finance", "finance-2", "it", "sales", "staff", "support"]);
+
+    reset(&app).await;
+    let admin = &app.portal.admin;
+    assert_eq!(group_names(&app).await, groups);
+    assert_eq!(count_people(&app, None).await, PEOPLE + 2);
+    for (id, group) in [(own_zoe, "finance"), (member, "sales")] {
+        assert_eq!(admin.account(&id).await.done().groups, [group.parse().expect("a name")]);
+    }
+    assert_eq!(admin.application("Wiki").await.done().application.id, own_wiki);
+    assert!(application_names(&app).await.contains(&"Wiki 2".to_owned()));
+    let who = admin.application(&own_forge).await.done().application.settings.who;
+    assert_eq!(who, Some(vec!["group:engineering".to_owned()]));
+    let employee = app.portal.sample_company.employee().await.expect("an employee");
+    assert_eq!(employee.address.to_string(), "zoe2@alder-finch.example");
+}
+
+#[tokio::test]
+async fn employee_signs_in_without_browser_trust_and_after_a_month() {
+    let app = TestApp::with(Settings { browser_trust: None, require_second_factor: true, ..demo_settings() }).await;
+    let company = &app.portal.sample_company;
+    let employee = company.employee().await.expect("an employee");
+    app.advance(31 * DAY);
+    let mut visitor = app.visitor().await;
+    visitor.context.session = company.sign_in(&visitor.context, &employee).await.expect("a session").session;
+    assert_eq!(visitor.context.session.user, employee.id);
+    assert_eq!(visitor.level().await, 2);
+}
+
+#[tokio::test]
+async fn real_portal_opens_a_demo_store_only_without_the_company_even_after_a_restore() {
+    let app = TestApp::with(demo_settings()).await;
+    app.visitor().await.start_totp().await;
+    invite(&app, ADA, &[]).await;
+    assert!(!is_refused_as_real_portal(&app.store).await);
+    let before = back_up(&app.portal, app.now()).await;
+    create(&app).await;
+    assert!(is_refused_as_real_portal(&app.store).await);
+
+    let with_company = back_up(&app.portal, app.now()).await;
+    let empty = Arc::new(MemoryStore::default());
+    restore_over(&*empty, &with_company, app.now()).await.expect("a restore");
+    assert!(is_refused_as_real_portal(&empty).await);
+    restore_over(&*app.store, &before, app.now()).await.expect("a restore");
+    assert!(is_refused_as_real_portal(&app.store).await);
+}
+
+#[tokio::test]
+async fn running_demo_creates_no_company_once_a_real_portal_serves_its_store() {
+    let demo = TestApp::with(demo_settings()).await;
+    demo.portal.maintenance.claim_store().await.expect("an unmarked store");
+    let real = demo.restarted(Settings::default()).await;
+    real.portal.maintenance.claim_store().await.expect("an unmarked store");
+
+    let created = demo.portal.sample_company.create().await;
+    assert!(matches!(created, Err(UseCaseError::Refused(CompanyRefusal::NotCreated))), "{created:?}");
+    assert!(!is_refused_as_real_portal(&demo.store).await);
+    assert_eq!(demo.portal.maintenance.check_store().await, Err(NotReady::UsedByPortal));
+    assert_eq!(real.portal.maintenance.check_store().await, Ok(()));
+}
+
+#[tokio::test]
+async fn real_portal_does_not_claim_a_store_that_got_the_company_while_it_started() {
+    let demo = TestApp::with(demo_settings()).await;
+    let real = demo.restarted(Settings::default()).await;
+    create(&demo).await;
+    assert!(matches!(real.portal.maintenance.claim_store().await, Err(OpenError::UsedByDemo)));
+    demo.portal.maintenance.claim_store().await.expect("the demo keeps its store");
+}
+
+#[tokio::test]
+async fn demo_refuses_the_restored_backup_of_a_real_portal() {
+    let real = TestApp::with(Settings::default()).await;
+    real.portal.maintenance.claim_store().await.expect("an unmarked store");
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &back_up(&real.portal, real.now()).await, real.now()).await.expect("a restore");
+    let demo = TestApp::try_start(store, demo_settings()).await.expect("commands open the store");
+    assert!(matches!(demo.portal.maintenance.claim_store().await, Err(OpenError::UsedByPortal)));
+}
+
+#[tokio::test]
+async fn restore_over_a_later_reset_keeps_one_history() {
+    let app = company().await;
+    let backup = back_up(&app.portal, app.now()).await;
+    reset(&app).await;
+    let report = restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
+    let restarted = app.second_instance().await;
+    restarted.portal.maintenance.complete_restore(&report, app.now()).await.done();
+    assert_one_company(&restarted).await;
+}
