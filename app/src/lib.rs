@@ -32,11 +32,11 @@
 //! | [`quorum`] | a TOTP secret that is shared among custodians |
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
 //! | [`account`] | account self-service |
-//! | [`walkthrough`] | the front page, the walkthrough and the demo |
 //! | [`upkeep`] | background work on accounts: follow-ups, summarised failures, unused accounts |
 //! | [`admin`] | operator use cases, roles, the admin console and the admin API |
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
 //! | [`sample_company`] | the demo's sample company and its applications |
+//! | [`walkthrough`] | the front page, the walkthrough, and the demo's mailbox, authenticator and installation page |
 //! | [`mod@reference`] | the API reference page |
 
 // Leptos view types nest deeper than the default limit.

@@ -268,7 +268,8 @@ fn api_secret_appears_once_and_only_on_its_page() {
 fn app_password_and_admin_token_appear_once_and_only_on_their_pages() {
     for (name, html) in all_pages() {
         let shows_one = ["app-password-created", "console-api-token-created"].contains(&name.as_str());
-        assert_eq!(count(&html, "postern_"), usize::from(shows_one), "{name}");
+        let secrets = count(&html, "postern_") - count(&html, "postern_*.deb");
+        assert_eq!(secrets, usize::from(shows_one), "{name}");
     }
 }
 

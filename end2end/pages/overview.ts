@@ -2,8 +2,9 @@ import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { t } from "./i18n.ts";
+import { texts } from "./texts.ts";
 
-type Method = "Email code" | "Authenticator app" | "Hardware token" | "Security key";
+type Method = "Email code" | "Authenticator app" | "Hardware token" | "Passkey";
 
 /** The page of the walkthrough. */
 export class Overview extends BasePage {
@@ -19,8 +20,15 @@ export class Overview extends BasePage {
     await expect(this.page.getByRole("region", { name: t("Your session") })).toContainText(`Level ${level} of 3: ${meaning}.`);
   }
 
-  async continueTo(name: string) {
-    await this.followLink(name);
+  /** Checks that the session has no factor. */
+  async expectNotBegun() {
+    await expect(this.page.getByRole("link", { name: texts.start })).toBeVisible();
+    await expect(this.method("Email code")).toContainText("Start here");
+    await expect(this.page.getByRole("region", { name: t("Your session") })).toHaveCount(0);
+  }
+
+  async start() {
+    await this.followLink(texts.start);
   }
 
   get protection() {
@@ -32,11 +40,8 @@ export class Overview extends BasePage {
     await this.press("Delete and start over");
   }
 
-  /** Confirms the deletion if something was set up in the session. */
   async endSession() {
-    const fold = this.page.locator("summary").filter({ hasText: t("End this session") });
-    if ((await fold.count()) === 0) return this.press("End this session");
-    await fold.click();
+    await this.expand("End this session");
     await this.press("Delete and end");
   }
 }

@@ -1,14 +1,13 @@
 // The English texts and labels of the portal that tests look for.
 export const texts = {
-  toEmailCode: "Continue: email code",
+  start: "Start the walkthrough",
   toTotp: "Continue: authenticator app",
   toHotp: "Continue: hardware token",
-  toSecurityKey: "Continue: security key",
+  toPasskey: "Continue: passkey",
   toPhone: "demo authenticator",
   backToHotp: "Back to the hardware token page",
   walkthrough: "Four ways to prove it’s you",
   allPassed: "All four methods work",
-  notSetUp: "Not set up",
   demo: "Nothing leaves this computer",
   signIn: "Sign in or sign up",
   enterEmailCode: "Enter the code from the email",

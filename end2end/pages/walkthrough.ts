@@ -1,4 +1,4 @@
-// The shortest way through the demo, for its test and for the recording in the README.
+// The shortest way through the demo, for its test and for the animation in the README.
 import { type Locator, expect } from "@playwright/test";
 import { texts } from "./texts.ts";
 import type { Visitor } from "./visitor.ts";
@@ -9,14 +9,14 @@ const click = (role: Click["role"], name: string, path: string): Click => ({ rol
 
 /** The clicks that verify an email address, TOTP and HOTP, each with the path of the page that it opens. */
 export const CODE_CLICKS = [
-  click("link", texts.toEmailCode, "/email-code"),
+  click("link", texts.start, "/email-code"),
   click("button", "Send code", "/email-code"),
   click("button", texts.useCode, "/email-code"),
   click("button", texts.toTotp, "/totp"),
   click("button", texts.useCode, "/totp"),
   click("button", texts.toHotp, "/hotp"),
   click("button", texts.useCode, "/hotp"),
-  click("link", texts.toSecurityKey, "/security-keys"),
+  click("link", texts.toPasskey, "/security-keys"),
 ];
 
 /** The clicks that register and verify a security key. */

@@ -11,14 +11,12 @@ for (const javaScriptEnabled of [true, false]) {
       const { overview, securityKeys, page } = visitor;
       await overview.open();
       await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
-      await expect(overview.method("Email code")).toContainText("Next step");
-      await expect(overview.method("Authenticator app")).toContainText(texts.notSetUp);
-      await overview.expectLevel(0, "no email address confirmed yet");
+      await overview.expectNotBegun();
 
       await clickThrough(visitor, CODE_CLICKS);
       await securityKeys.followLink("Skip this step");
       await expect(overview.protection).toBeInViewport();
-      await expect(overview.method("Security key")).toContainText("Next step");
+      await expect(overview.method("Passkey")).toContainText("Next step");
       await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
       await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
       await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);

@@ -13,7 +13,7 @@ test.use({ javaScriptEnabled: false });
 test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, emailCode, totp, page } = visitor;
   await overview.open();
-  await enter(overview, link(texts.toEmailCode));
+  await enter(overview, link(texts.start));
 
   await tabTo(emailCode, emailCode.address);
   await page.keyboard.type("ada@example.org");

@@ -139,11 +139,10 @@ test.describe(() => {
 test.describe(() => {
   test.use({ javaScriptEnabled: false });
 
-  test("in the demo, a newcomer reaches the console in two clicks and uses it without scripts", async ({ visitor }) => {
+  test("in the demo, a newcomer reaches the console in one click and uses it without scripts", async ({ visitor }) => {
     const { admin } = visitor;
     await visitor.overview.open();
-    await admin.followLink("Admin");
-    await admin.press("Open as demo administrator");
+    await admin.press("Open the admin console");
     await admin.expectHeading("Overview");
     await admin.go("/people/import");
     await admin.submit("invitations/preview", { file: { file: PERSON_1 } });

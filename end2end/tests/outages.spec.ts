@@ -46,7 +46,7 @@ for (const [failure, fail, recover] of [["crashes", "kill", "restart"], ["hangs"
     await redis?.[recover]();
     await expect.poll(async () => (await page.request.get("/readyz")).status(), { timeout: 60_000, intervals: [100] }).toBe(200);
     await overview.followLink("Try again");
-    await overview.expectLevel(0, "no email address confirmed yet");
+    await overview.expectNotBegun();
     await totp.open();
     await totp.expectHeading(texts.connectTotp);
     await totp.type(app.now());

@@ -34,7 +34,7 @@ test("security key verification gives assurance level 3 and rotates the session 
   await keys.verify();
   await overview.open();
   await expect(page.getByRole("region", { name: "Your session" })).toContainText("Level 3 of 3");
-  await expect(overview.method("Security key")).toContainText(/Verified at \d\d:\d\d/);
+  await expect(overview.method("Passkey")).toContainText(/Verified at \d\d:\d\d/);
   const attacker = await newVisitor();
   await attacker.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
   await attacker.account.open();

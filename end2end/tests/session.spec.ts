@@ -3,7 +3,7 @@ import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-test("ending a session discards its factors, and a new one starts at level 0", async ({ visitor }) => {
+test("ending a session discards its factors, and a new one starts without any", async ({ visitor }) => {
   const { overview, totp, page } = visitor;
   await visitor.confirmAddress();
   await overview.open();
@@ -20,7 +20,7 @@ test("ending a session discards its factors, and a new one starts at level 0", a
 
   await overview.press(texts.begin);
   await overview.expectHeading(texts.walkthrough);
-  await overview.expectLevel(0, "no email address confirmed yet");
+  await overview.expectNotBegun();
   await totp.open();
   await totp.expectHeading(texts.setUpTotp);
 });
@@ -51,7 +51,7 @@ test("raising the assurance level rotates the session id and invalidates the old
 test("back, forward and reload do not resubmit a form", { tag: "@slow" }, async ({ visitor }) => {
   const { emailCode, overview, page } = visitor;
   await overview.open();
-  await overview.continueTo(texts.toEmailCode);
+  await overview.start();
   await emailCode.requestCode("ada@example.org");
   await emailCode.type("12345");
   await emailCode.expectMessage(texts.notAnEmailCode);

@@ -85,7 +85,7 @@ test("enrolled app can be renamed, and its codes are rejected after removal", { 
   await totp.expectMessage(texts.totpRemoved);
   await totp.expectHeading(texts.setUpTotp);
   await overview.open();
-  await overview.expectLevel(0, "no email address confirmed yet");
+  await overview.expectNotBegun();
   await totp.open();
   await totp.choose();
   await totp.type(app.now());

@@ -16,6 +16,10 @@ test("demo walkthrough reaches level 3 in 10 clicks and can be restarted", async
   await keys.expectMessage("works.");
   await overview.open();
   await isComplete(visitor);
+  await expect(visitor.page.getByRole("button", { name: "Sign in as an employee" })).toBeVisible();
+  await overview.followLink("Install Postern");
+  await overview.expectHeading("Install Postern");
+  await overview.open();
   await expectRestart(visitor);
 });
 
@@ -26,7 +30,7 @@ test.describe("with external programs", () => {
     const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
-    await overview.continueTo(texts.toEmailCode);
+    await overview.start();
     await emailCode.requestCode("ada@example.org");
     await expect.poll(() => mail?.emails.length).toBe(1);
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
@@ -40,7 +44,7 @@ test.describe("with external programs", () => {
     expect(scanned.searchParams.get("counter")).toBe("0");
     await hotp.type(hotpCode(scanned.searchParams.get("secret") ?? "", 0));
 
-    await hotp.followLink(texts.toSecurityKey);
+    await hotp.followLink(texts.toPasskey);
     await keys.register();
     await keys.verify();
     await overview.open();
@@ -49,7 +53,7 @@ test.describe("with external programs", () => {
   });
 });
 
-const METHODS = ["Email code", "Authenticator app", "Hardware token", "Security key"] as const;
+const METHODS = ["Email code", "Authenticator app", "Hardware token", "Passkey"] as const;
 
 async function isComplete({ overview }: Visitor) {
   await overview.expectHeading(texts.allPassed);
@@ -64,9 +68,8 @@ async function expectRestart({ overview, totp, page }: Visitor) {
   const before = await sessionId();
   await overview.startOver();
   await overview.expectHeading(texts.walkthrough);
-  await overview.expectLevel(0, "no email address confirmed yet");
-  await expect(overview.method("Email code")).toContainText("Next step");
-  for (const method of METHODS.slice(1)) await expect(overview.method(method)).toContainText(texts.notSetUp);
+  await overview.expectNotBegun();
+  for (const method of METHODS) await expect(overview.method(method)).not.toContainText("Verified");
   await expect(overview.protection).toHaveCount(0);
   expect(await sessionId()).not.toBe(before);
   await totp.open();

@@ -247,6 +247,8 @@ export const visitScenarios: Record<string, Scenario> = {
     await hotp.choose();
     await hotp.type(hotpCode(await hotp.key(), 0));
     await checkpoint("hotp-just-paired");
+    await overview.open();
+    await checkpoint("overview-passkey-left");
     await keys.open();
     await keys.register();
     await keys.verify();
@@ -267,8 +269,8 @@ export const visitScenarios: Record<string, Scenario> = {
     await emailCode.address.evaluate((input) => input.after(input.cloneNode()));
     await emailCode.press("Send code");
     await checkpoint("message-unreadable");
-    await overview.open();
-    await overview.endSession();
+    await emailCode.open();
+    await emailCode.press("End this session");
     await checkpoint("message-ended");
     await emailCode.open();
     await page.context().clearCookies();
@@ -277,6 +279,11 @@ export const visitScenarios: Record<string, Scenario> = {
     await Promise.all(Array.from({ length: 120 }, () => fetch(new URL("/", page.url()))));
     await overview.open();
     await checkpoint("message-too-many");
+  },
+
+  async "installation"(visitor, checkpoint) {
+    await visitor.at("/install").open();
+    await checkpoint("install");
   },
 
   async "mobile menu"(visitor, checkpoint) {

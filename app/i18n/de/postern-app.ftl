@@ -11,7 +11,9 @@ layout-account-nav = Konto
 layout-walkthrough = Rundgang
 layout-vault = Tresor
 layout-quorum = Quorum
-layout-api = API-Schlüssel
+layout-api-keys = API-Schlüssel
+layout-api = API
+layout-install = Installation
 layout-sign-in = Anmelden
 layout-applications = Anwendungen
 layout-security = Sicherheit
@@ -215,7 +217,7 @@ session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
 session-level-1 = Stufe 1 von 3: nur E-Mail.
 session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
 session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
-session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
+session-level-meaning = Die Stufe steigt mit stärkeren Faktoren: 1 mit E-Mail, 2 mit einem weiteren Code, 3 mit einem Passkey oder Sicherheitsschlüssel. Anwendungen können eine Mindeststufe verlangen.
 level-email = E-Mail-Code
 level-second-factor = Zweiter Faktor
 level-passkey = Passkey
@@ -233,8 +235,9 @@ factor-unknown-technical = Unbekannt
 factor-unknown-requirement = ein Faktor, den diese Version des Portals nicht unterstützt
 factor-list = Methoden
 factor-verified-at = Bestätigt um { $time }
-factor-next = Nächster Schritt
-factor-not-set-up = Nicht eingerichtet
+factor-next = Als Nächstes
+factor-first = Hier starten
+factor-step = Schritt { $number }
 factor-short-verified-at = bestätigt um { $time }
 factor-short-next = als Nächstes
 
@@ -260,6 +263,15 @@ walkthrough-deletes = Alles, was Sie in dieser Sitzung eingerichtet haben, wird 
 walkthrough-end-deleting = Löschen und beenden
 walkthrough-start-over-deleting = Löschen und neu beginnen
 walkthrough-continue = Weiter: Methoden vergleichen
+walkthrough-intro-demo = Postern ist ein selbst betriebenes Portal, das all Ihren Anwendungen Single Sign-on bietet, mit Passkeys und zweiten Faktoren.
+walkthrough-start = Rundgang starten
+    .text = Testen Sie alle vier in einer Sitzung von 60 Minuten.
+walkthrough-progress = Bestätigte Methoden: { $verified } von { $total }
+walkthrough-company = Oder sehen Sie sich bei { $company } um, einer Beispielfirma
+walkthrough-company-wait = Der erste Besuch dauert einige Sekunden.
+walkthrough-company-next = Sehen Sie sich als Nächstes bei { $company } um, einer Beispielfirma
+walkthrough-install = Für Ihre eigene Organisation nutzen
+    .text = Vier Befehle führen vom Paket zur Verwaltungskonsole.
 
 ## Walkthrough: comparison of factors
 
@@ -288,7 +300,7 @@ comparison-hotp = Hardware-Token
     .theft = Ein eigenes Token ist nicht auf dem Telefon. Bei einer App kommt es auf die Displaysperre an.
     .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
     .replay = Jeder Code gilt einmal, und übersprungene Codes werden ungültig.
-comparison-webauthn = Sicherheitsschlüssel
+comparison-webauthn = Passkey
     .phishing = Er funktioniert nur auf dieser Website.
     .theft = Ein eigener Schlüssel ist nicht auf dem Telefon. Bei einem Passkey kommt es auf die Displaysperre an.
     .mailbox = Nichts wird per E-Mail gesendet.
@@ -320,6 +332,22 @@ save-account-address-stale = Sie haben Ihre E-Mail-Adresse vor mehr als 10 Minut
     .text = Bestätigen Sie sie erneut, um das Konto anzulegen.
 save-account-factor-stale = Einen dieser Faktoren haben Sie vor mehr als 10 Minuten bestätigt.
     .text = Bestätigen Sie ihn erneut, oder legen Sie das Konto ohne ihn an.
+
+## Installation
+
+install-title = Postern installieren
+install-intro = Sie brauchen einen Linux-Server, einen Hostnamen, der auf ihn zeigt, und einen Mailserver. Vier Befehle führen dann zur Verwaltungskonsole.
+install-package = Mit dem Debian-Paket
+    .build = Bauen Sie das Paket in diesem Checkout mit { $command }.
+    .run = Es liegt dann in { $folder }. Kopieren Sie es auf Ihren Server und führen Sie dort diese Befehle aus.
+install-compose = Mit Docker Compose
+    .build = Bauen Sie das Image in diesem Checkout.
+    .run = Führen Sie dann diese Befehle im Ordner von { $file } aus.
+install-step-install = Installiert Postern und seinen Dienst.
+install-step-init = Fragt nach Organisation, Adresse, Mailserver und TLS und schreibt die Konfiguration.
+install-step-start = Startet Postern.
+install-step-link = Gibt einen Link aus. Öffnen Sie ihn innerhalb von 30 Minuten, um den ersten Administrator anzulegen.
+install-guide = Die vollständige Anleitung liegt in diesem Checkout: { $file }
 
 ## Demo outbox
 
@@ -663,11 +691,12 @@ hotp-removed = Das Hardware-Token ist entfernt.
 ## Security keys and passkeys
 
 webauthn-label-name = Sicherheits­schlüssel
+webauthn-label-walkthrough-name = Passkey
 webauthn-label-technical = WebAuthn
-webauthn-label-summary = Schlüssel berühren. Er funktioniert nur auf dieser Website und schützt so vor Phishing.
+webauthn-label-summary = Ihr Gerät oder ein Sicherheits­schlüssel. Schützt vor Phishing.
 webauthn-label-requirement = Schlüssel berühren
 webauthn-label-set-up = Sicherheitsschlüssel registrieren
-webauthn-label-continue = Weiter: Sicherheitsschlüssel
+webauthn-label-continue = Weiter: Passkey
 webauthn-label-after-removal = Ihr Passwortmanager oder Schlüssel führt den Passkey vielleicht noch. Sie können ihn dort löschen.
 passkey-label-name = Passkey oder Sicherheitsschlüssel
 passkey-label-requirement = Fingerabdruck, Gesicht, PIN oder Schlüssel

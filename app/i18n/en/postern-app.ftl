@@ -16,7 +16,9 @@ layout-account-nav = Account
 layout-walkthrough = Walkthrough
 layout-vault = Vault
 layout-quorum = Quorum
-layout-api = API keys
+layout-api-keys = API keys
+layout-api = API
+layout-install = Install
 layout-sign-in = Sign in
 layout-applications = Applications
 layout-security = Security
@@ -223,7 +225,7 @@ session-level-0 = Level 0 of 3: no email address confirmed yet.
 session-level-1 = Level 1 of 3: email only.
 session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
 session-level-3 = Level 3 of 3: email and a security key, or a passkey.
-session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a security key. Applications can require a minimum level.
+session-level-meaning = The level rises as you verify stronger factors: 1 for email, 2 for a code as well, 3 for a passkey or security key. Applications can require a minimum level.
 level-email = Email code
 level-second-factor = Second factor
 level-passkey = Passkey
@@ -242,7 +244,8 @@ factor-unknown-requirement = a factor that this version of the portal does not s
 factor-list = Methods
 factor-verified-at = Verified at { $time }
 factor-next = Next step
-factor-not-set-up = Not set up
+factor-first = Start here
+factor-step = Step { $number }
 factor-short-verified-at = verified at { $time }
 factor-short-next = next
 
@@ -268,6 +271,15 @@ walkthrough-deletes = Everything you set up in this session will be deleted.
 walkthrough-end-deleting = Delete and end
 walkthrough-start-over-deleting = Delete and start over
 walkthrough-continue = Continue: compare the methods
+walkthrough-intro-demo = Postern is a self-hosted portal that gives all your applications single sign-on, with passkeys and second factors.
+walkthrough-start = Start the walkthrough
+    .text = Try all four in a 60-minute session.
+walkthrough-progress = Methods verified: { $verified } of { $total }
+walkthrough-company = Or look around { $company }, a sample company
+walkthrough-company-wait = The first visit takes a few seconds.
+walkthrough-company-next = Next, look around { $company }, a sample company
+walkthrough-install = Use it for your own organisation
+    .text = Four commands take you from the package to the admin console.
 
 ## Walkthrough: comparison of factors
 
@@ -296,7 +308,7 @@ comparison-hotp = Hardware token
     .theft = A separate token is not on the phone. For an app, you depend on the phone’s lock.
     .mailbox = The setup key is never sent by email.
     .replay = Each code works once, and skipped codes stop working.
-comparison-webauthn = Security key
+comparison-webauthn = Passkey
     .phishing = It works only on this site.
     .theft = A separate key is not on the phone. For a passkey, you depend on the phone’s lock.
     .mailbox = Nothing is sent by email.
@@ -328,6 +340,22 @@ save-account-address-stale = You confirmed your email address more than 10 minut
     .text = Confirm it again to create the account.
 save-account-factor-stale = You confirmed one of these factors more than 10 minutes ago.
     .text = Confirm it again, or create the account without it.
+
+## Installation
+
+install-title = Install Postern
+install-intro = You need a Linux server, a host name that points to it, and a mail server. Four commands then take you to the admin console.
+install-package = With the Debian package
+    .build = Build the package in this checkout with { $command }.
+    .run = It appears in { $folder }. Copy it to your server, and run these commands there.
+install-compose = With Docker Compose
+    .build = Build the image in this checkout.
+    .run = Then run these commands in the folder of { $file }.
+install-step-install = Installs Postern and its service.
+install-step-init = Asks about your organisation, address, mail server and TLS, and writes the configuration.
+install-step-start = Starts Postern.
+install-step-link = Prints a link. Open it within 30 minutes to create the first administrator.
+install-guide = The full guide is in this checkout: { $file }
 
 ## Demo outbox
 
@@ -582,7 +610,7 @@ oath-counter-ignored = Your app does not support the first counter { $expected }
 
 totp-label-name = Authenticator app
 totp-label-technical = TOTP
-totp-label-summary = A new code every 30 seconds on your phone.
+totp-label-summary = A new code on your phone every 30 seconds.
 totp-label-requirement = a code from your phone
 totp-label-set-up = Set up an authenticator app
 totp-label-use = Use an authenticator app
@@ -620,7 +648,7 @@ totp-removed = Authenticator app removed.
 
 hotp-label-name = Hardware token
 hotp-label-technical = HOTP
-hotp-label-summary = A new code each time you press.
+hotp-label-summary = A new code each time you press the button.
 hotp-label-requirement = the next code from your token
 hotp-label-set-up = Set up a hardware token
 hotp-label-use = Use an HOTP token
@@ -671,11 +699,12 @@ hotp-removed = Hardware token removed.
 ## Security keys and passkeys
 
 webauthn-label-name = Security key
+webauthn-label-walkthrough-name = Passkey
 webauthn-label-technical = WebAuthn
-webauthn-label-summary = Touch your key. It works only on this site, so it resists phishing.
+webauthn-label-summary = Your device or a security key. It resists phishing.
 webauthn-label-requirement = touch your key
 webauthn-label-set-up = Register a security key
-webauthn-label-continue = Continue: security key
+webauthn-label-continue = Continue: passkey
 webauthn-label-after-removal = Your password manager or key may still list the passkey. You can delete it there.
 passkey-label-name = Passkey or security key
 passkey-label-requirement = your fingerprint, face, PIN or key

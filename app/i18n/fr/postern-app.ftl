@@ -11,7 +11,9 @@ layout-account-nav = Compte
 layout-walkthrough = Découverte
 layout-vault = Coffre
 layout-quorum = Quorum
-layout-api = Clés API
+layout-api-keys = Clés API
+layout-api = API
+layout-install = Installation
 layout-sign-in = Se connecter
 layout-applications = Applications
 layout-security = Sécurité
@@ -223,7 +225,7 @@ session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
 session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
 session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
 session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
-session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé de sécurité. Les applications peuvent exiger un niveau minimal.
+session-level-meaning = Le niveau augmente avec la force des facteurs vérifiés : 1 pour l’e-mail, 2 avec un code en plus, 3 avec une clé d’accès ou de sécurité. Les applications peuvent exiger un niveau minimal.
 level-email = Code par e-mail
 level-second-factor = Second facteur
 level-passkey = Clé d’accès
@@ -241,8 +243,9 @@ factor-unknown-technical = Inconnu
 factor-unknown-requirement = un facteur que cette version du portail ne prend pas en charge
 factor-list = Méthodes
 factor-verified-at = Vérifié à { $time }
-factor-next = Étape suivante
-factor-not-set-up = Non configuré
+factor-next = À suivre
+factor-first = Début
+factor-step = Étape { $number }
 factor-short-verified-at = vérifié à { $time }
 factor-short-next = à suivre
 
@@ -268,6 +271,15 @@ walkthrough-deletes = Tout ce que vous avez configuré dans cette session sera s
 walkthrough-end-deleting = Supprimer et fermer
 walkthrough-start-over-deleting = Supprimer et recommencer
 walkthrough-continue = Continuer : comparer les méthodes
+walkthrough-intro-demo = Postern est un portail auto-hébergé qui apporte l’authentification unique à toutes vos applications, avec des clés d’accès et des seconds facteurs.
+walkthrough-start = Commencer la découverte
+    .text = Essayez les quatre en une session de 60 minutes.
+walkthrough-progress = Méthodes vérifiées : { $verified } sur { $total }
+walkthrough-company = Ou visitez { $company }, une entreprise fictive
+walkthrough-company-wait = La première visite prend quelques secondes.
+walkthrough-company-next = Visitez ensuite { $company }, une entreprise fictive
+walkthrough-install = Utilisez-le pour votre organisation
+    .text = Quatre commandes vous mènent du paquet à la console d’administration.
 
 ## Walkthrough: comparison of factors
 
@@ -296,7 +308,7 @@ comparison-hotp = Jeton matériel
     .theft = Un jeton physique n’est pas sur le téléphone. Avec une application, tout dépend du verrouillage du téléphone.
     .mailbox = La clé de configuration n’est jamais envoyée par e-mail.
     .replay = Chaque code ne sert qu’une fois et les codes sautés sont annulés.
-comparison-webauthn = Clé de sécurité
+comparison-webauthn = Clé d’accès
     .phishing = Elle ne fonctionne que sur ce site.
     .theft = Une clé physique n’est pas sur le téléphone. Avec une clé d’accès, tout dépend du verrouillage du téléphone.
     .mailbox = Rien n’est envoyé par e-mail.
@@ -328,6 +340,22 @@ save-account-address-stale = Vous avez confirmé votre adresse e-mail il y a plu
     .text = Confirmez-la à nouveau pour créer le compte.
 save-account-factor-stale = Vous avez confirmé l’un de ces facteurs il y a plus de 10 minutes.
     .text = Confirmez-le à nouveau ou créez le compte sans ce facteur.
+
+## Installation
+
+install-title = Installer Postern
+install-intro = Il vous faut un serveur Linux, un nom d’hôte qui pointe vers lui et un serveur de messagerie. Quatre commandes vous mènent ensuite à la console d’administration.
+install-package = Avec le paquet Debian
+    .build = Construisez le paquet dans ce dépôt avec { $command }.
+    .run = Il se trouve alors dans { $folder }. Copiez-le sur votre serveur et exécutez-y ces commandes.
+install-compose = Avec Docker Compose
+    .build = Construisez l’image dans ce dépôt.
+    .run = Exécutez ensuite ces commandes dans le dossier de { $file }.
+install-step-install = Installe Postern et son service.
+install-step-init = Demande votre organisation, l’adresse, le serveur de messagerie et le mode TLS, puis écrit la configuration.
+install-step-start = Démarre Postern.
+install-step-link = Affiche un lien. Ouvrez-le dans les 30 minutes pour créer le premier administrateur.
+install-guide = Le guide complet se trouve dans ce dépôt : { $file }
 
 ## Demo outbox
 
@@ -671,11 +699,12 @@ hotp-removed = Jeton matériel supprimé.
 ## Security keys and passkeys
 
 webauthn-label-name = Clé de sécurité
+webauthn-label-walkthrough-name = Clé d’accès
 webauthn-label-technical = WebAuthn
-webauthn-label-summary = Touchez votre clé. Elle ne fonctionne que sur ce site et résiste donc à l’hameçonnage.
+webauthn-label-summary = Votre appareil ou une clé de sécurité. Résiste à l’hameçonnage.
 webauthn-label-requirement = touchez votre clé
 webauthn-label-set-up = Enregistrer une clé de sécurité
-webauthn-label-continue = Continuer : clé de sécurité
+webauthn-label-continue = Continuer : clé d’accès
 webauthn-label-after-removal = Votre gestionnaire de mots de passe ou votre clé peut encore contenir la clé d’accès. Vous pouvez l’y supprimer.
 passkey-label-name = Clé d’accès ou clé de sécurité
 passkey-label-requirement = votre empreinte, votre visage, votre code PIN ou votre clé

@@ -1,6 +1,5 @@
 //! Factor card and session fixtures for sample pages.
 
-use super::FactorModule;
 use crate::ui::components::{CardView, FactorCardState, NextStep, SessionView, next_step};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 
@@ -8,8 +7,16 @@ use postern_core::factor::{email_code, hotp, security_key, totp};
 pub fn factor_cards(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
     let factors = super::built_in(1);
     let card = |kind, path, state| {
-        let begin_action = factors.get(&kind).and_then(FactorModule::begin_action);
-        CardView { label: factors.label(&kind), path, begin_action, state, just_passed: false }
+        let factor = factors.get(&kind).expect("a built-in factor");
+        CardView {
+            label: factor.walkthrough_label(),
+            icon: factor.icon(),
+            level: factor.strength().level(),
+            path,
+            begin_action: factor.begin_action(),
+            state,
+            just_passed: false,
+        }
     };
     vec![
         card(email_code::KIND, "/email-code", email),

@@ -27,7 +27,7 @@ pub(super) struct Document<'a> {
     pub support: Option<&'a str>,
     /// The optional features that this person may use.
     pub tools: Vec<Link>,
-    /// Whether visitors find the tools in the header. An organisation's portal has them in the footer.
+    /// Whether visitors find the tools, except API keys, in the header. An organisation's portal has all in the footer.
     pub lists_tools_in_header: bool,
     /// The admin console, in the demo, and for an account with a role.
     pub console: Option<Page>,
@@ -136,11 +136,35 @@ impl Document<'_> {
                 link(t!("layout-security"), Page::Security),
                 link(t!("layout-activity"), Page::Activity),
             ],
-            Frame::Site if self.lists_tools_in_header => self.tools.clone(),
+            Frame::Site if self.lists_tools_in_header => return self.walkthrough_nav(),
             Frame::Site | Frame::Card | Frame::Bare | Frame::Console => Vec::new(),
         };
         links.extend(self.console.map(|page| link(t!("layout-admin"), page)));
         links
+    }
+
+    /// Returns the main navigation for visitors of a portal whose front page is the walkthrough. It has no link to
+    /// the console, because the demo's front page has a card for that.
+    fn walkthrough_nav(&self) -> Vec<Link> {
+        let mut links: Vec<_> = self.tools.iter().filter(|tool| !self.is_in_footer(tool)).cloned().collect();
+        links.push(Link { label: t!("layout-api"), path: path::API_REFERENCE });
+        if self.is_demo {
+            links.push(Link { label: t!("layout-install"), path: Page::Install.path() });
+        }
+        links
+    }
+
+    /// Returns the links in the footer for visitors: those that the main navigation does not have.
+    fn footer_links(&self) -> Vec<Link> {
+        let mut links: Vec<_> = self.tools.iter().filter(|tool| self.is_in_footer(tool)).cloned().collect();
+        if !self.lists_tools_in_header {
+            links.push(Link { label: t!("layout-api-reference"), path: path::API_REFERENCE });
+        }
+        links
+    }
+
+    fn is_in_footer(&self, tool: &Link) -> bool {
+        !self.lists_tools_in_header || tool.path == Page::Clients.path()
     }
 
     /// Returns the URL of the link "Sign in". It keeps the return address, because it is on the way.
@@ -162,7 +186,7 @@ pub(crate) fn tools(features: Features, walkthrough: Page, is_signed_in: bool) -
         (features.walkthrough, t!("layout-walkthrough"), walkthrough),
         (features.vault, t!("layout-vault"), Page::Vault),
         (features.quorum, t!("layout-quorum"), Page::Quorum),
-        (features.clients, t!("layout-api"), Page::Clients),
+        (features.clients, t!("layout-api-keys"), Page::Clients),
     ];
     let usable = tools.into_iter().filter(|(availability, ..)| availability.check(is_signed_in).is_ok());
     usable.map(|(_, label, page)| Link { label, path: page.path() }).collect()

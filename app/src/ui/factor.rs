@@ -24,6 +24,11 @@ pub trait FactorModule: FactorMethod {
         self.label()
     }
 
+    /// Returns the texts with which the walkthrough lists this kind.
+    fn walkthrough_label(&self) -> FactorLabel {
+        self.label()
+    }
+
     fn icon(&self) -> IconName {
         IconName::Lock
     }

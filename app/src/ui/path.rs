@@ -142,6 +142,8 @@ pub enum Page {
     SessionEnded,
     Outbox,
     Phone,
+    /// How to install Postern, in a demo only.
+    Install,
 }
 
 impl Page {
@@ -241,6 +243,7 @@ impl Page {
             Self::SessionEnded => "/session-ended",
             Self::Outbox => "/outbox",
             Self::Phone => "/phone",
+            Self::Install => "/install",
         }
     }
 

@@ -25,7 +25,15 @@ pub fn cards(state: &SessionState, current_page: Page, outcome: Option<Outcome>)
             let begin_action = factor.begin_action().filter(|_| is_untried);
             let state = card_state(last_verified_at(state, &kind), &mut has_next);
             let just_passed = page == current_page && outcome.is_some_and(Outcome::is_verification);
-            CardView { label: factor.label(), path: page.path(), begin_action, state, just_passed }
+            CardView {
+                label: factor.walkthrough_label(),
+                icon: factor.icon(),
+                level: factor.strength().level(),
+                path: page.path(),
+                begin_action,
+                state,
+                just_passed,
+            }
         })
         .collect()
 }

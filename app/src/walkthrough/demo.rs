@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{authenticator, outbox};
+use super::{authenticator, install, outbox};
 use crate::backend::Backend;
 use crate::email::DemoOutbox;
 use crate::factors::email::demo::DemoEmails;
@@ -31,6 +31,7 @@ impl Demo {
             .before_pages(load_panels)
             .merge(outbox::routes())
             .merge(authenticator::routes())
+            .merge(install::routes())
             .provide(self.outbox.clone())
             .provide(self.authenticator.clone())
     }

@@ -1,9 +1,10 @@
-//! The front page and the walkthrough of all factors (`overview`, `comparison`), and the demo's simulated mailbox and
-//! authenticator app (`demo` with the pages `outbox` and `authenticator`).
+//! The front page and the walkthrough of all factors (`overview`, `comparison`), and what the demo adds (`demo`): a
+//! simulated mailbox and authenticator app (`outbox`, `authenticator`), and the page about the installation (`install`).
 
 mod authenticator;
 mod comparison;
 mod demo;
+mod install;
 mod outbox;
 mod overview;
 
@@ -21,6 +22,7 @@ pub fn routes(users: Users, availability: Availability) -> Routes {
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     overview::samples(samples);
+    install::samples(samples);
     outbox::samples(samples);
     authenticator::samples(samples);
 }

@@ -1,6 +1,7 @@
 //! The factor walkthrough (`/try`) and the home page (`/`), which shows the walkthrough or a short introduction.
 
 use super::comparison::Comparison;
+use crate::sample_company::{self, EntryCards};
 use crate::ui::prelude::*;
 use crate::ui::{cards, session_view};
 use crate::users::Users;
@@ -66,53 +67,109 @@ fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool, has_walkthrough: 
     }
 }
 
-/// `can_save` says whether the visitor can save the factors to a new account.
+/// `can_save` says whether the visitor can save the factors to a new account. Only the demo describes Postern, and
+/// leads to the sample company and the installation.
 #[component]
-fn WalkthroughPage(
-    cards: Vec<CardView>,
-    session: SessionView,
-    can_save: bool,
-    #[prop(optional)] is_demo: bool,
-) -> impl IntoView {
+fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool, is_demo: bool) -> impl IntoView {
     let all_passed = cards.iter().all(|card| card.state.is_passed());
-    // The last step needs a security key, so it can be skipped.
+    // The last step needs a passkey, so it can be skipped.
     let is_finished = cards.iter().rev().skip(1).all(|card| card.state.is_passed());
-    let next = next_step(&cards, Page::Walkthrough.path(), Page::Walkthrough.path()).filter(|_| !all_passed);
+    let has_begun = session.has_factors || session.account.is_some();
     let (heading, lede) = match session.account {
         Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
+        None if is_demo => (t!("walkthrough-heading"), t!("walkthrough-intro-demo")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    // Show only one primary button. The next-step link takes precedence over the save link.
-    let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
-    let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
+    let action = if all_passed {
+        can_save.then(|| primary_action(save_link(Kind::Filled), t!("walkthrough-keep-text")))
+    } else if has_begun {
+        continue_action(&cards)
+    } else {
+        cards.first().map(start_action)
+    };
+    let save = (can_save && !all_passed).then(save_offer);
+    let cards = cards.into_iter().zip(1..).map(|(card, step)| view! { <FactorCard card step /> }).collect_view();
+    let start_over = is_finished.then_some(StartOver::PATH);
     view! {
         <SingleColumn class="overview">
-            <Heading title=heading lede=lede />
-            {next.map(|next| view! { <div class="next-step"><NextStepButton next /></div> })}
+            <div class="hero"><Heading title=heading lede />{action}</div>
+            <ol class="doors" aria-label=t!("factor-list")>{cards}</ol>
             {save}
-            <ol class="doors" aria-label=t!("factor-list")>
-                {cards}
-            </ol>
+            {is_demo.then(|| sample_company_offer(is_finished))}
+            {(is_demo && is_finished).then(install_offer)}
             {is_finished.then(|| view! { <Comparison /> })}
-            <SessionFooter session=session start_over=is_finished.then_some(StartOver::PATH) />
+            {has_begun.then(|| view! { <SessionFooter session start_over /> })}
         </SingleColumn>
     }
 }
 
+/// Renders the page's only primary button above its caption.
+fn primary_action(button: AnyView, caption: String) -> AnyView {
+    view! { <div class="next-step">{button}<p class="quiet">{caption}</p></div> }.into_any()
+}
+
+fn start_action(first: &CardView) -> AnyView {
+    let href = first.path;
+    let button = view! { <ButtonLink label=t!("walkthrough-start") href icon=IconName::ArrowRight /> };
+    primary_action(button.into_any(), t!("walkthrough-start", "text"))
+}
+
+fn continue_action(cards: &[CardView]) -> Option<AnyView> {
+    let next = next_step(cards, Page::Walkthrough.path(), Page::Walkthrough.path())?;
+    let verified = cards.iter().filter(|card| card.state.is_passed()).count();
+    let caption = t!("walkthrough-progress", verified = verified, total = cards.len());
+    Some(primary_action(view! { <NextStepButton next /> }.into_any(), caption))
+}
+
 fn save_link(kind: Kind) -> AnyView {
+    view! { <ButtonLink label=t!("walkthrough-keep") href=Page::SaveSession.path() kind /> }.into_any()
+}
+
+fn save_offer() -> AnyView {
     view! {
         <p class="keep-these">
-            <ButtonLink label=t!("walkthrough-keep") href=Page::SaveSession.path() kind=kind />
+            {save_link(Kind::Outlined)}
             <span class="quiet">{t!("walkthrough-keep-text")}</span>
         </p>
     }
     .into_any()
 }
 
+fn sample_company_offer(is_finished: bool) -> AnyView {
+    let heading = if is_finished {
+        t!("walkthrough-company-next", company = sample_company::NAME)
+    } else {
+        t!("walkthrough-company", company = sample_company::NAME)
+    };
+    view! {
+        <section class="offer">
+            <div class="offer-heading">
+                <h2>{heading}</h2>
+                <p class="quiet small">{t!("walkthrough-company-wait")}</p>
+            </div>
+            <EntryCards />
+        </section>
+    }
+    .into_any()
+}
+
+fn install_offer() -> AnyView {
+    view! {
+        <section class="offer">
+            <h2>{t!("walkthrough-install")}</h2>
+            <p class="keep-these">
+                <ButtonLink label=t!("install-title") href=Page::Install.path() kind=Kind::Outlined />
+                <span class="quiet">{t!("walkthrough-install", "text")}</span>
+            </p>
+        </section>
+    }
+    .into_any()
+}
+
 #[cfg(test)]
 pub fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::factors::samples::{factor_cards, session};
+    use crate::factors::samples::{account_session, factor_cards, session};
     use FactorCardState::{Closed, Next, Passed};
 
     samples.add("front", "/", || view! { <FrontPage portal="Postern" has_walkthrough=true is_signed_in=false /> });
@@ -127,7 +184,16 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
             card.state = if index < passed { Passed(crate::ui::samples::at()) } else { Next };
         }
         cards[0].just_passed = passed == 1;
-        let page = || view! { <WalkthroughPage cards session=session(level) can_save=matches!(level, 1 | 3) /> };
+        let can_save = level > 0;
+        let page = || view! { <WalkthroughPage cards session=session(level) can_save is_demo=true /> };
         samples.add(format!("overview-{name}"), "/", page);
+    }
+    for (name, email, app, session) in [
+        ("organisation", Next, Closed, session(0)),
+        ("account", Passed(crate::ui::samples::at()), Next, account_session(1)),
+    ] {
+        let cards = factor_cards(email, app, Closed);
+        let page = || view! { <WalkthroughPage cards session can_save=false is_demo=false /> };
+        samples.add(format!("overview-{name}"), Page::Walkthrough, page);
     }
 }

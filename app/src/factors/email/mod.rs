@@ -11,7 +11,7 @@ use async_trait::async_trait;
 
 use crate::email::CodeForm;
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
-use crate::ui::prelude::{FactorLabel, Page, Routes};
+use crate::ui::prelude::{FactorLabel, IconName, Page, Routes};
 use crate::users::{ChallengeSender, Delivery, FactorMethod, Passed, Recipient, SentCode, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{EmailFactor, Purpose, State};
@@ -66,6 +66,10 @@ impl FactorModule for EmailFactor {
             continue_to: t!("factor-email-code-continue"),
             after_removal: String::new(),
         }
+    }
+
+    fn icon(&self) -> IconName {
+        IconName::Mail
     }
 
     fn page(&self) -> Option<Page> {

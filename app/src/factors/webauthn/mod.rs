@@ -47,6 +47,10 @@ impl FactorModule for SecurityKey {
         FactorLabel { name: t!("passkey-label-name"), requirement: t!("passkey-label-requirement"), ..self.label() }
     }
 
+    fn walkthrough_label(&self) -> FactorLabel {
+        FactorLabel { name: t!("webauthn-label-walkthrough-name"), ..self.label() }
+    }
+
     fn icon(&self) -> IconName {
         IconName::Key
     }

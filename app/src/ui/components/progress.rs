@@ -3,7 +3,9 @@
 use leptos::prelude::*;
 
 use super::form::{ButtonForm, ButtonLink, Kind};
+use super::icon::{Icon, IconName};
 use super::layout::Disclosure;
+use super::level::Level;
 use super::text::embed;
 use super::time::{Countdown, TimeOfDay};
 use crate::i18n::SLOT;
@@ -56,6 +58,9 @@ impl FactorCardState {
 #[derive(Clone, Debug)]
 pub struct CardView {
     pub label: FactorLabel,
+    pub icon: IconName,
+    /// The level that the factor gives, 1 to 3.
+    pub level: u8,
     pub path: &'static str,
     /// The form action that begins the enrolment, if this is a visitor who has not begun one.
     pub begin_action: Option<&'static str>,
@@ -100,28 +105,31 @@ pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl
             <path class="door-frame" d="M3 89V36a33 33 0 0 1 66 0v53Z" />
             <path class="door-leaf" d="M14 89V38a22 22 0 0 1 44 0v51Z" />
             <path class="door-fill" d="M12 91V38a24 24 0 0 1 48 0v53Z" />
-            <circle class="door-knob" cx="48.500" cy="60" r="3.600" />
+            <circle class="door-knob" cx="48.500" cy="66" r="3.600" />
         </svg>
     }
 }
 
-/// A card that links to the page of the factor.
+/// A card that links to the page of the factor. `step` is its position in the walkthrough, from 1.
 #[component]
-pub fn FactorCard(card: CardView) -> impl IntoView {
-    let CardView { label, path, state, just_passed, .. } = card;
-    let status = match state {
-        FactorCardState::Closed => t!("factor-not-set-up").into_any(),
-        FactorCardState::Next => t!("factor-next").into_any(),
-        FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <TimeOfDay at=at /> }),
+pub fn FactorCard(card: CardView, step: usize) -> impl IntoView {
+    let CardView { label, icon, level, path, state, just_passed, .. } = card;
+    let position = match state {
+        FactorCardState::Next if step == 1 => t!("factor-first"),
+        FactorCardState::Next => t!("factor-next"),
+        FactorCardState::Closed | FactorCardState::Passed(_) => t!("factor-step", number = step),
+    };
+    let verified = match state {
+        FactorCardState::Passed(at) => Some(embed(&t!("factor-verified-at", time = SLOT), view! { <TimeOfDay at /> })),
+        FactorCardState::Closed | FactorCardState::Next => None,
     };
     view! {
         <li class=format!("door-card {}", state.class())>
-            <Door state=state just_passed=just_passed />
-            <div class="door-words">
-                <h2><a href=with_return_address(path)>{label.name}</a></h2>
-                <p class="promise">{label.summary}</p>
-                <p class="state">{status}</p>
-            </div>
+            <div class="door-picture"><Door state just_passed /><Icon name=icon /></div>
+            <h2><a href=with_return_address(path)>{label.name}</a></h2>
+            <p class="promise">{label.summary}</p>
+            {verified.map(|verified| view! { <p class="door-verified">{verified}</p> })}
+            <p class="door-foot"><span class="door-step">{position}</span>" "<Level level /></p>
         </li>
     }
 }

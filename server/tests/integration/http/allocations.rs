@@ -21,7 +21,7 @@ const BUDGET: [(&str, u64); 5] = [
     ("GET /robots.txt", 27),
     ("GET /healthz", 30),
     ("POST /api/v1/totp/verify", 105),
-    ("GET /", 840),
+    ("GET /", 1_100),
     ("GET /totp", 1_800),
 ];
 

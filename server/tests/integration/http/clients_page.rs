@@ -125,7 +125,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/").await;
-        assert_eq!(page.attribute("nav a[href^='/clients']", "href").as_deref(), Some("/clients"));
+        assert_eq!(page.attribute("footer a[href^='/clients']", "href").as_deref(), Some("/clients"));
         let page = assert_page(&mut browser, "/clients", "API keys").await;
         assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::REQUEST_KEY), "{}", page.text());
         let page = verify_email(&app, &mut browser, ADA).await;

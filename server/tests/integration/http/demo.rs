@@ -22,7 +22,7 @@ pub async fn verify_email(browser: &mut Browser, path: &str) -> TestResponse {
 }
 
 /// Enrols the factor at `path` with the code from the demo authenticator, and returns the response to that code.
-async fn enrol(browser: &mut Browser, path: &str) -> TestResponse {
+pub async fn enrol(browser: &mut Browser, path: &str) -> TestResponse {
     let page = browser.open(path).await;
     let page = browser.submit(&page, &format!("/forms{path}/begin"), &[]).await;
     let code = shown_code(&page).expect("a code for the pending enrolment");

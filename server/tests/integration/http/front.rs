@@ -1,7 +1,12 @@
-//! The front page, navigation, `robots.txt` and link previews.
+//! The front page, the page about the installation, navigation, `robots.txt` and link previews.
 
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
+
+use crate::http::demo::{enrol, verify_email};
+use crate::http::helpers::visitor;
+
+const SAMPLE_COMPANY_FORMS: [&str; 2] = ["/forms/sample-company/employee", "/forms/sample-company/console"];
 
 /// Starts a portal with the default front page.
 async fn default_portal() -> TestApp {
@@ -13,6 +18,10 @@ fn links(page: &TestResponse, container: &str) -> Vec<(String, String)> {
     page.texts(&selector).into_iter().zip(page.attributes(&selector, "href")).collect()
 }
 
+fn owned(links: &[(&str, &str)]) -> Vec<(String, String)> {
+    links.iter().map(|&(label, path)| (label.to_owned(), path.to_owned())).collect()
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
     let app = default_portal().await;
@@ -21,7 +30,7 @@ async fn front_page_describes_portal_and_links_to_sign_in_and_walkthrough() {
     page.page(200, "Castle");
     assert!(page.text().contains("Castle protects your account with a passkey, an authenticator app or a security key, so that access to your mailbox is not enough to sign in."), "{}", page.text());
     let expected = [("Sign in", "/sign-in"), ("Try it without an account", "/try")];
-    assert_eq!(links(&page, "main"), expected.map(|(label, path)| (label.to_owned(), path.to_owned())));
+    assert_eq!(links(&page, "main"), owned(&expected));
     browser.get("/try").await.page(200, "Four ways to prove it’s you");
 }
 
@@ -33,25 +42,61 @@ async fn front_page_shows_walkthrough_if_configured() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn tools_are_in_the_navigation_only_where_the_walkthrough_is_the_front_page() {
-    let tools = |walkthrough: &str| {
-        [("Walkthrough", walkthrough), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API keys", "/clients")]
-            .map(|(label, path)| (label.to_owned(), path.to_owned()))
-    };
+    let header = owned(&[("Walkthrough", "/"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/api/docs")]);
     let organisation = default_portal().await;
     let showcase = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
     // Pages without a session cannot tell whether the user is signed in, so they have no account link.
     let sign_in = Some("/sign-in");
     for (path, account) in [("/", sign_in), ("/totp", sign_in), ("/vault", sign_in), ("/quorum", None)] {
         let page = showcase.browser().get(path).await;
-        assert_eq!(links(&page, ".nav-row"), tools("/"), "{path}");
-        assert_eq!(links(&page, ".nav-menu"), tools("/"), "{path}");
+        assert_eq!(links(&page, ".nav-row"), header, "{path}");
+        assert_eq!(links(&page, ".nav-menu"), header, "{path}");
         assert_eq!(page.attributes(".nav-person a", "href"), account.as_slice(), "{path}");
-        assert_eq!(page.attributes(".footer a", "href"), ["/api/docs"], "{path}");
+        assert_eq!(links(&page, ".footer"), owned(&[("API keys", "/clients")]), "{path}");
 
         let page = organisation.browser().get(path).await;
         assert_eq!(links(&page, ".nav-row"), [], "{path}");
-        assert!(links(&page, ".footer").starts_with(&tools("/try")), "{path}");
+        assert_eq!(page.attributes(".footer a", "href"), ["/try", "/vault", "/quorum", "/clients", "/api/docs"]);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_front_page_describes_postern_and_offers_walkthrough_and_sample_company() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let page = app.browser().get("/").await;
+    assert!(page.texts(".lede").concat().starts_with("Postern is a self-hosted portal"), "{}", page.text());
+    assert_eq!(page.texts(".nav-row a"), ["Walkthrough", "Vault", "Quorum", "API", "Install"]);
+    assert_eq!(links(&page, ".next-step"), owned(&[("Start the walkthrough", "/email-code")]));
+    assert_eq!(page.texts(".door-step"), ["Start here", "Step 2", "Step 3", "Step 4"]);
+    assert_eq!(page.attributes(".doors .level", "data-level"), ["1", "2", "2", "3"]);
+    assert_eq!(page.attributes("main form", "action"), SAMPLE_COMPANY_FORMS);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn end_of_demo_walkthrough_leads_to_sample_company_and_installation() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    verify_email(&mut browser, "/email-code").await;
+    enrol(&mut browser, "/totp").await;
+    assert_eq!(links(&browser.open("/").await, ".offer"), []);
+
+    enrol(&mut browser, "/hotp").await;
+    let page = browser.open("/").await;
+    assert_eq!(page.attributes(".offer form", "action"), SAMPLE_COMPANY_FORMS);
+    assert_eq!(links(&page, ".offer"), owned(&[("Install Postern", "/install")]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn only_the_demo_mentions_sample_company_and_installation() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
+    for path in ["/", "/try"] {
+        let page = app.browser().get(path).await;
+        page.page(200, "Four ways to prove it’s you");
+        for text in ["sample-company", "sample company", "/install", "self-hosted"] {
+            assert!(!page.body.contains(text), "{path}: {text}");
+        }
+    }
+    assert_eq!(app.browser().get("/install").await.status, 404);
 }
 
 #[tokio::test(flavor = "multi_thread")]

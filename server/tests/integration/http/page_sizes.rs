@@ -12,12 +12,12 @@ use crate::http::test_portal::TestPortal;
 
 /// Pages, and the maximum number of bytes for each.
 const BUDGET: [(&str, usize); 6] = [
-    ("/", 17_600),
-    ("/totp", 20_400),
+    ("/", 19_400),
+    ("/totp", 21_400),
     ("/sign-in", 20_000),
-    ("/quorum", 33_300),
-    ("/vault", 57_600),
-    ("/api/docs", 90_000),
+    ("/quorum", 34_300),
+    ("/vault", 58_600),
+    ("/api/docs", 91_000),
 ];
 
 #[tokio::test]

@@ -39,7 +39,7 @@ on_each_store! {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
         let mut pages = Vec::new();
-        for path in ["/", "/email-code", "/totp", "/outbox", "/phone", "/session-ended", "/nowhere"] {
+        for path in ["/", "/email-code", "/totp", "/outbox", "/phone", "/install", "/session-ended", "/nowhere"] {
             pages.push(browser.open(path).await);
         }
         let page = browser.open("/email-code").await;
