@@ -39,7 +39,7 @@ export const texts = {
   foreignForm: "This request did not come from this portal",
   tooLarge: "The form contains too much data",
   unreadable: "We could not read this form",
-  tryKey: "Try your security key",
+  tryKey: "Try your passkey or security key",
   secondKey: "You can lose a key.",
   keyVerified: "The key also checked your PIN, fingerprint or face.",
   keyTouched: "The key checked only that someone touched it.",

@@ -7,7 +7,7 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
   test(`${keyType} registers and verifies repeatedly`, async ({ visitor: { securityKeys: keys, page } }) => {
     await SecurityKey.plugIn(page, kind);
     await keys.open();
-    await keys.expectHeading("Register a security key");
+    await keys.expectHeading("Add a passkey or security key");
     await keys.register();
     const name = "transport" in kind && kind.transport === "internal" ? "Passkey" : "Security key";
     await keys.expectMessage(`${name} is registered.`);

@@ -147,7 +147,7 @@ fn SecurityKeysPage(
     let is_verified = keys.iter().any(|key| key.record.last_used_at.is_some());
     let (title, lede) = match (count, is_verified) {
         (0, _) if is_account => (t!("passkey-add-heading"), t!("passkey-add-intro")),
-        (0, _) => (t!("webauthn-label-set-up"), t!("webauthn-empty-intro")),
+        (0, _) => (t!("passkey-add-heading"), t!("webauthn-empty-intro")),
         (_, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
         (_, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
     };
