@@ -15,9 +15,9 @@ use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::model::{Hint, Refusal};
 
-pub(crate) use page::after_setup;
 #[cfg(test)]
 pub(crate) use page::samples;
+pub(crate) use page::{RecoverySheet, SHEET_SCRIPTS, after_setup};
 pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
 /// The messages for rejected recovery codes.

@@ -7,6 +7,9 @@ use crate::users::Users;
 use postern_core::metrics;
 use postern_core::model::{FactorId, Refusal};
 
+/// The scripts behind the buttons of a [`RecoverySheet`].
+pub(crate) const SHEET_SCRIPTS: &[&str] = &["copy.js", "save.js"];
+
 pub fn routes(users: &Users) -> Routes {
     Routes::new()
         .form::<GenerateCodes>(Page::Security, &[])
@@ -60,10 +63,9 @@ async fn show_new_codes(request: &RequestContext, service: &RecoveryCodeService,
     };
     let address = request.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
     let page = view! { <RecoveryCodesPage set portal=site().name() origin=&site().origin address added /> };
-    Ok(Reply::page(t!("recovery-codes-title"), &["copy.js", "save.js"], page))
+    Ok(Reply::page(t!("recovery-codes-title"), SHEET_SCRIPTS, page))
 }
 
-/// Shows new recovery codes. Elements marked `data-line` are included in the downloaded file.
 #[component]
 fn RecoveryCodesPage(
     set: NewRecoveryCodes,
@@ -73,14 +75,10 @@ fn RecoveryCodesPage(
     /// The name of the second factor that was just added.
     added: Option<String>,
 ) -> impl IntoView {
-    let NewRecoveryCodes { codes, created_at, pending_set } = set;
+    let pending_set = set.pending_set;
     let destination = if added.is_some() { next_page() } else { Page::Security };
     let lede = added
         .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
-    let items =
-        codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
-    let not_copied = t!("recovery-codes-not-copied");
-    let copied = t!("recovery-codes-copied");
     let label = t!("recovery-codes-saved");
     let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
         Some(hidden) => view! { <ButtonForm once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
@@ -91,32 +89,45 @@ fn RecoveryCodesPage(
             <Emblem icon=IconName::FileText />
             <Heading title=t!("recovery-codes-heading") lede=lede />
             {pending_set.map(|_| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> })}
-            <Card class="sheet">
-                <div class="sheet-head">
-                    <Mark />
-                    <div>
-                        <p class="sheet-title" data-line="">{t!("recovery-codes-sheet-title", portal = &portal)}</p>
-                        <p class="quiet" data-line="">{t!("recovery-codes-of-account", address = &address)}</p>
-                        <Created origin=origin on=created_at />
-                    </div>
-                </div>
-                <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
-                <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
-                <div class="keeping">
-                    <p class="copy" hidden=true data-copy="codes" data-copied=copied data-not-copied=not_copied>
-                        <button type="button" class="button outlined small">{t!("recovery-codes-copy")}</button>
-                        <span class="copy-said" role="status"></span>
-                    </p>
-                    <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
-                        <button type="button" class="button outlined small">{t!("recovery-codes-download")}</button>
-                    </p>
-                    <p hidden=true data-print="">
-                        <button type="button" class="button outlined small">{t!("recovery-codes-print")}</button>
-                    </p>
-                </div>
-            </Card>
+            <RecoverySheet set portal origin address />
             {next}
         </CardPage>
+    }
+}
+
+/// The codes, to copy, download or print. Elements marked `data-line` are included in the downloaded file.
+#[component]
+pub(crate) fn RecoverySheet(set: NewRecoveryCodes, portal: String, origin: String, address: String) -> impl IntoView {
+    let NewRecoveryCodes { codes, created_at, .. } = set;
+    let items =
+        codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
+    let not_copied = t!("recovery-codes-not-copied");
+    let copied = t!("recovery-codes-copied");
+    view! {
+        <Card class="sheet">
+            <div class="sheet-head">
+                <Mark />
+                <div>
+                    <p class="sheet-title" data-line="">{t!("recovery-codes-sheet-title", portal = &portal)}</p>
+                    <p class="quiet" data-line="">{t!("recovery-codes-of-account", address = &address)}</p>
+                    <Created origin=origin on=created_at />
+                </div>
+            </div>
+            <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
+            <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
+            <div class="keeping">
+                <p class="copy" hidden=true data-copy="codes" data-copied=copied data-not-copied=not_copied>
+                    <button type="button" class="button outlined small">{t!("recovery-codes-copy")}</button>
+                    <span class="copy-said" role="status"></span>
+                </p>
+                <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
+                    <button type="button" class="button outlined small">{t!("recovery-codes-download")}</button>
+                </p>
+                <p hidden=true data-print="">
+                    <button type="button" class="button outlined small">{t!("recovery-codes-print")}</button>
+                </p>
+            </div>
+        </Card>
     }
 }
 
