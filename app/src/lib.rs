@@ -34,6 +34,7 @@
 //! | [`account`] | account self-service |
 //! | [`upkeep`] | background work on accounts: follow-ups, summarised failures, unused accounts |
 //! | [`admin`] | operator use cases, roles, the admin console and the admin API |
+//! | [`setup`] | the set-up link, which creates the first administrator |
 //! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
 //! | [`sample_company`] | the demo's sample company and its applications |
 //! | [`walkthrough`] | the front page, the walkthrough, and the demo's mailbox, authenticator and installation page |
@@ -70,6 +71,7 @@ pub mod sample_company;
 mod services;
 pub mod session;
 pub mod settings;
+pub mod setup;
 pub mod sign_in;
 pub mod ui;
 pub mod upkeep;

@@ -20,6 +20,7 @@ use crate::maintenance::{Certificates, Maintenance, OpenError, StoreIdentity, op
 use crate::oidc::Provider;
 use crate::sample_company::{SampleCompany, UseCases};
 use crate::session::{Notes, Submissions};
+use crate::setup::Setup;
 use crate::sign_in::SignIn;
 use crate::upkeep::Upkeep;
 use crate::users::{ActivityLog, FactorMethod, People, UserRepository, Users};
@@ -49,6 +50,7 @@ pub struct Services {
     pub demo: Demo,
     pub sample_company: SampleCompany,
     pub admin: AdminService,
+    pub setup: Setup,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
     pub certificates: Certificates,
@@ -129,7 +131,7 @@ impl Services {
             backend: backend.clone(),
             users: users.clone(),
             repository: repository.clone(),
-            people,
+            people: people.clone(),
             activity: ActivityLog::new(backend.clone()),
             audit: audit.clone(),
             emails: emails.clone(),
@@ -146,6 +148,7 @@ impl Services {
         };
         Self {
             sample_company: Self::sample_company(&backend, &identity, &audit, &registry, &methods),
+            setup: Setup::new(backend.clone(), users.clone(), people, audit.clone()),
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
             hotp: HotpService::new(users.clone()),

@@ -118,6 +118,8 @@ actions! {
     SignedIn "session.signed_in",
     SignedOut "session.signed_out",
     TrustRevoked "session.trust_revoked",
+    SetupLinkIssued "setup.link_issued",
+    SetupLinkRedeemed "setup.link_redeemed",
     SigningKeysRotated "signing_key.rotated",
     StoreRestored "store.restored",
     StoreUpgraded "store.upgraded",

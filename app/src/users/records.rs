@@ -12,6 +12,8 @@ use postern_core::model::{
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
 
+use crate::audit::Actor;
+
 const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
 
 /// The account that has an address, can restore it, or reserves it.
@@ -218,6 +220,15 @@ impl GrantIndex {
 pub(crate) struct InvitationTicket {
     pub user: UserId,
     pub nonce: [u8; 16],
+}
+
+/// The link that creates the first administrator.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SetupLink {
+    /// The keyed hash of the random ticket in the link.
+    pub hash: String,
+    pub issued_at: Timestamp,
+    pub issuer: Actor,
 }
 
 /// The contents of a recovery link.

@@ -360,7 +360,7 @@ impl Users {
     }
 }
 
-/// Adds an account to the list of administrators, or removes it.
+/// Adds an account to the list of administrators, or removes it. Adding one voids the set-up link for good.
 pub(super) async fn update_administrator_list(
     tx: &mut Transaction<'_>,
     id: UserId,
@@ -369,6 +369,9 @@ pub(super) async fn update_administrator_list(
     let key = tables::administrators();
     let mut ids = tx.get(&key).await?.unwrap_or_default();
     ids.retain(|other| *other != id);
-    ids.extend(is_administrator.then_some(id));
+    if is_administrator {
+        ids.push(id);
+        tx.delete(&tables::setup_link());
+    }
     tx.put(&key, &ids, None)
 }

@@ -12,7 +12,7 @@ use postern_core::seal::LookupKey;
 
 use super::records::{
     AddressEntry, CredentialEntry, EmailRecord, FollowUp, GrantIndex, InvitationTicket, PeopleCursor, PersonRow,
-    RecoveryTicket,
+    RecoveryTicket, SetupLink,
 };
 
 /// The name of user records.
@@ -115,6 +115,11 @@ pub(crate) fn rebuild_marker() -> Key {
 /// The ids of the enabled administrators.
 pub(crate) fn administrators() -> RecordKey<Vec<UserId>> {
     RecordKey::new(Key::identity_slot(DERIVED), "administrators")
+}
+
+/// The latest set-up link. It is kept with the derived records, so that no restore revives it.
+pub(crate) fn setup_link() -> RecordKey<SetupLink> {
+    RecordKey::new(Key::identity_slot(DERIVED), "setup-link")
 }
 
 /// Returns the bucket of an account in the list of people. Ids are random.

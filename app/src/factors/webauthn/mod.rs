@@ -19,6 +19,7 @@ use postern_core::rules::limits;
 pub use components::{CeremonyForm, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form};
 #[cfg(test)]
 pub(crate) use page::samples;
+pub(crate) use service::default_name;
 pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
 
 #[async_trait]

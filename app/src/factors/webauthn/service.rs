@@ -369,7 +369,7 @@ impl SecurityKeys {
     }
 
     /// Returns the WebAuthn relying party for this server's origin.
-    fn relying_party(&self) -> RelyingParty {
+    pub(crate) fn relying_party(&self) -> RelyingParty {
         RelyingParty::from_origin(self.backend.name(), &self.backend.settings.origin)
     }
 
@@ -388,7 +388,7 @@ impl SecurityKeys {
     }
 
     /// Returns the WebAuthn user handle: a stable, opaque keyed hash of the user ID.
-    fn user_handle(&self, user: UserId) -> Vec<u8> {
+    pub(crate) fn user_handle(&self, user: UserId) -> Vec<u8> {
         self.backend.lookup.hash("user handle", &[user.as_bytes()]).to_vec()
     }
 }
@@ -419,7 +419,7 @@ fn check_new_key(user: &User, new: &State, name: Option<&str>) -> Result<String>
 }
 
 /// Names a new key after its provider, or else after its type. A name that is taken gets the first free number from 2.
-fn default_name(keys: &[Key], new: &State) -> String {
+pub(crate) fn default_name(keys: &[Key], new: &State) -> String {
     let base = match new.provider() {
         Some(provider) => provider.to_owned(),
         None if new.is_hardware_key() => t!("webauthn-default-name"),

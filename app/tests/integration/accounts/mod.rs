@@ -35,6 +35,7 @@ mod recovery;
 pub mod reports;
 pub mod roles;
 mod sessions;
+mod setup_link;
 mod several_apps;
 mod sign_in;
 mod sign_in_alerts;

@@ -77,6 +77,16 @@ impl CreationChallengeResponse {
         }
     }
 
+    /// Requests a discoverable credential with user verification, which can sign in alone. The caller must check the
+    /// result, because this only instructs the browser.
+    pub const fn require_passkey(&mut self) {
+        if let Some(selection) = &mut self.public_key.options.authenticator_selection {
+            selection.resident_key = Some(ResidentKeyRequirement::Required);
+            selection.require_resident_key = true;
+            selection.user_verification = UserVerificationPolicy::Required;
+        }
+    }
+
     /// Requests a registration without PIN or biometrics.
     pub const fn discourage_user_verification(&mut self) {
         if let Some(selection) = &mut self.public_key.options.authenticator_selection {

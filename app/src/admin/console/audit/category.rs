@@ -118,7 +118,9 @@ impl Category {
             | Action::GroupLeft
             | Action::RoleGranted
             | Action::RoleKeyConfirmed
-            | Action::RoleRevoked => Self::Groups,
+            | Action::RoleRevoked
+            | Action::SetupLinkIssued
+            | Action::SetupLinkRedeemed => Self::Groups,
             Action::ApplicationChanged
             | Action::ApplicationRegistered
             | Action::ApplicationRemoved

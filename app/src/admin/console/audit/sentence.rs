@@ -124,6 +124,8 @@ fn template(event: &AuditEvent) -> String {
         Action::RoleRevoked => with_slots!("console-event-role-revoked", actor, subject, role),
         Action::SessionsEnded if is_own => with_slots!("console-event-own-sessions-ended", actor),
         Action::SessionsEnded => with_slots!("console-event-sessions-ended", actor, subject),
+        Action::SetupLinkIssued => with_slots!("console-event-setup-link-issued", actor),
+        Action::SetupLinkRedeemed => with_slots!("console-event-setup-link-redeemed", subject),
         Action::SignInFailed if event.subject.is_none() => t!("console-event-sign-in-failed-unknown"),
         Action::SignInFailed if event.factor.is_none() => with_slots!("console-event-sign-in-failed-somehow", subject),
         Action::SignInFailed => with_slots!("console-event-sign-in-failed", subject, method),
