@@ -20,6 +20,7 @@ fn all_pages() -> Vec<(String, String)> {
     crate::oidc::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     crate::sample_company::samples(&mut samples);
+    crate::setup::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
     crate::vault::samples(&mut samples);
@@ -355,7 +356,7 @@ fn printable_pages_show_origin_and_creation_date() {
     let is_printable =
         |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
     let printable: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_printable(name)).collect();
-    assert_eq!(printable.len(), 5);
+    assert_eq!(printable.len(), 6);
     for (name, html) in printable {
         assert!(strip_tags(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
     }

@@ -15,7 +15,7 @@ use postern_app::ui::path::Page;
 use postern_app::ui::{Routes, Site, SiteData};
 use postern_app::vault::{self, Vaults};
 use postern_app::{
-    Services, account, admin, clients, hardware_tokens, oidc, reference, sample_company, sign_in, walkthrough,
+    Services, account, admin, clients, hardware_tokens, oidc, reference, sample_company, setup, sign_in, walkthrough,
 };
 use postern_core::rules::features::Availability;
 use serde_json::json;
@@ -63,6 +63,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
         admin::routes(&services.admin, Arc::clone(&dependencies.process)),
+        setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
         unless_off(features.clients, clients::routes(clients, services.email_codes.clone())),
         unless_off(features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
         unless_off(features.quorum, quorum::routes(quorum, dependencies.streams.clone())),

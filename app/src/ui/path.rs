@@ -36,6 +36,9 @@ pub enum Page {
     Help,
     /// Target of the link in an invitation.
     Invitation,
+    /// Target of the set-up link, and the first step towards the first administrator.
+    Setup,
+    SetupPasskey,
     StepUp,
     /// The applications of an account.
     Account,
@@ -156,6 +159,8 @@ impl Page {
             Self::SignOut => "/sign-out",
             Self::Help => "/sign-in/help",
             Self::Invitation => "/invitation",
+            Self::Setup => "/setup",
+            Self::SetupPasskey => "/setup/passkey",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
             Self::Security => "/account/security",

@@ -68,6 +68,11 @@ pub trait Wording {
         message!("save-account-exists")
     }
 
+    /// Message for a former email address of an account.
+    fn address_reserved(&self) -> Message {
+        message!("recovery-address-reserved", contact = contact())
+    }
+
     /// Message for an email address that already belongs to this account.
     fn address_of_account(&self) -> Message {
         message!("refusal-address-of-account")
@@ -136,7 +141,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed", contact = contact())),
         Refusal::LastUsableFactor => NoteView::refused(message!("recovery-last-usable-factor")),
         Refusal::Suspended => NoteView::refused(message!("recovery-suspended")),
-        Refusal::AddressReserved => NoteView::refused(message!("recovery-address-reserved", contact = contact())),
+        Refusal::AddressReserved => NoteView::refused(wording.address_reserved()),
         Refusal::AddressNotReserved => NoteView::refused(message!("recovery-address-not-reserved")),
         Refusal::AddressOfAccount => NoteView::refused(wording.address_of_account()),
         Refusal::FixedName => NoteView::refused(message!("account-fixed-name")),

@@ -28,7 +28,7 @@ const VAULT_CSP: HeaderValue = HeaderValue::from_static(
 );
 
 /// Paths served with [`FETCH_CSP`].
-const FETCH_PATHS: [&str; 10] = [
+const FETCH_PATHS: [&str; 11] = [
     Page::SecurityKeys.path(),
     Page::Security.path(),
     Page::AddFactor.path(),
@@ -37,6 +37,7 @@ const FETCH_PATHS: [&str; 10] = [
     Page::PasskeyOffer.path(),
     Page::SignIn.path(),
     Page::StepUp.path(),
+    Page::SetupPasskey.path(),
     VAULT_WORKER,
     API_REFERENCE,
 ];

@@ -103,7 +103,8 @@ pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
 pub fn CeremonyForm(
     #[prop(into)] action: String,
     /// The URL from which the client script fetches the WebAuthn options.
-    options: &'static str,
+    #[prop(into)]
+    options: String,
     /// The `navigator.credentials` method to call: `create` or `get`.
     ceremony: &'static str,
     /// Whether to enable passkey autofill (conditional mediation).

@@ -16,7 +16,9 @@ use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 
-pub use components::{CeremonyForm, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form};
+pub use components::{
+    CeremonyForm, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes, create_passkey_form, passkey_form,
+};
 #[cfg(test)]
 pub(crate) use page::samples;
 pub(crate) use service::default_name;

@@ -41,7 +41,7 @@ pub fn assert_headers(response: &TestResponse, context: &str) {
     // Pages that call `fetch` need `connect-src` in their CSP.
     let uses_fetch = ["/security-keys", "/account/passkey", "/sign-in", "/step-up", "/vault-worker.js", "/api/docs"]
         .contains(&response.path.as_str())
-        || ["/account/security", "/account/add", "/account/add/passkey", "/account/add/soon"]
+        || ["/account/security", "/account/add", "/account/add/passkey", "/account/add/soon", "/setup/passkey"]
             .contains(&response.path.as_str())
         || response.path.starts_with("/quorum/");
     let extra_directives = if ["/vault", "/vault/offline"].contains(&response.path.as_str()) {
@@ -114,6 +114,7 @@ fn request_cases(browser: &Browser, method: &Method, path: &str) -> Vec<(&'stati
         "/forms/account/recovery-codes",
         "/forms/account/export",
         "/forms/sign-in/key-options",
+        "/setup/passkey-options",
         "/api/v1/security-keys/authentication",
         "/api/v1/passkeys/authentication",
         "/api/v1/quorum/drills/AAAAAAAAAAAAAAAAAAAAAA/restart",

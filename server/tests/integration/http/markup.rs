@@ -29,7 +29,7 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Actions and field names of forms that the crawler cannot reach. These are posted directly.
-const UNLINKED_FORMS: [(&str, &[&str]); 22] = [
+const UNLINKED_FORMS: [(&str, &[&str]); 24] = [
     ("/forms/account/add", &["answer"]),
     ("/forms/account/add/passkey", &["answer"]),
     ("/forms/account/add/soon", &["answer"]),
@@ -50,6 +50,8 @@ const UNLINKED_FORMS: [(&str, &[&str]); 22] = [
     ("/forms/not-me/restore", &["ticket"]),
     ("/forms/recover", &["ticket"]),
     ("/forms/invitation", &["ticket"]),
+    ("/forms/setup/details", &["display_name", "address"]),
+    ("/forms/setup/passkey", &["answer"]),
     ("/forms/clients/disable/check", &["code", "client"]),
     // Last, because it signs out.
     ("/forms/oidc/logout", &["id_token_hint", "client_id", "post_logout_redirect_uri", "state"]),

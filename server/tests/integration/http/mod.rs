@@ -83,6 +83,7 @@ mod races;
 mod refusals;
 mod sample_company;
 mod sessions;
+mod setup;
 mod signals;
 mod store_calls;
 mod submissions;

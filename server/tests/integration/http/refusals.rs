@@ -86,11 +86,29 @@ async fn every_form_rejection_shows_a_distinct_message() {
     check_totp_account(&app, &mut collector).await;
     check_administrator(&mut collector).await;
     check_adding_methods(&mut collector).await;
+    check_setup(&mut collector).await;
     assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
 
     let all_forms = super::test_portal::session_forms().await;
     let seen: BTreeSet<String> = collector.messages.into_keys().chain(INFALLIBLE_FORMS.map(str::to_owned)).collect();
     assert_eq!(all_forms, seen);
+}
+
+/// Checks the forms behind a set-up link.
+async fn check_setup(collector: &mut ErrorCollector) {
+    let app = TestApp::open(Backend::Embedded).await;
+    signed_in(&app, GRACE).await;
+    let mut browser = app.browser();
+    browser.open(&super::setup::issue_link(&app).await).await;
+    browser.post_form("/forms/setup/details", &[("display_name", "Ada"), ("address", ADA)]).await;
+    let rows: [Row<'_>; 5] = [
+        ("/forms/setup/details", "no name", &[("address", ADA)]),
+        ("/forms/setup/details", "no address", &[("display_name", "Ada")]),
+        ("/forms/setup/details", "malformed", &[("display_name", "Ada"), ("address", "ada")]),
+        ("/forms/setup/details", "taken", &[("display_name", "Ada"), ("address", GRACE)]),
+        ("/forms/setup/passkey", "no answer", &[]),
+    ];
+    collector.expect_errors(&mut browser, &rows).await;
 }
 
 /// Checks the cards on which an account adds sign-in methods.
