@@ -22,6 +22,7 @@ import { Phone } from "./phone.ts";
 import { QuorumRequest, Quorum } from "./quorum.ts";
 import { RecoveryCodes } from "./recovery-codes.ts";
 import { SecurityKeys } from "./security-keys.ts";
+import { SetupPage } from "./setup.ts";
 import { SignIn } from "./sign-in.ts";
 import { Totp } from "./totp.ts";
 import { VaultPage } from "./vault.ts";
@@ -52,6 +53,7 @@ export class Visitor {
   readonly appPassword: AppPassword;
 
   readonly admin: Admin;
+  readonly setup: SetupPage;
 
   readonly clients: Clients;
   readonly clientSecret: ClientSecret;
@@ -90,6 +92,7 @@ export class Visitor {
     this.deleteAccount = new DeleteAccount(page, monitor);
     this.appPassword = new AppPassword(page, monitor);
     this.admin = new Admin(page, monitor);
+    this.setup = new SetupPage(page, monitor);
     this.clients = new Clients(page, monitor);
     this.clientSecret = new ClientSecret(page, monitor);
     this.disableClient = new DisableClient(page, monitor, "/clients/disable");

@@ -1,6 +1,6 @@
 // Scenarios for the way into the admin console. Its own pages are in `console/`.
 import type { Postern } from "../fixtures/postern.ts";
-import { SecurityKey } from "../fixtures/security-key.ts";
+import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
 import type { Checkpoint, Scenario } from "./scenarios.ts";
 
@@ -21,6 +21,22 @@ export async function signInAsAdministrator(visitor: Visitor, portal: Postern, c
 }
 
 export const adminScenarios: Record<string, Scenario> = {
+  async "set-up link"({ setup, page }, checkpoint, portal) {
+    await setup.open();
+    await checkpoint("setup-needs-link");
+    await setup.openLink(portal.setupLink());
+    await checkpoint("setup-details");
+    await setup.enterDetails("Ada Okafor", "ada");
+    await checkpoint("setup-details-refused");
+    await setup.enterDetails("Ada Okafor", ADA);
+    await checkpoint("setup-passkey");
+    await SecurityKey.plugIn(page, KINDS["this device"]);
+    await setup.addPasskey();
+    await checkpoint("setup-codes");
+    await setup.open();
+    await checkpoint("setup-complete");
+  },
+
   async "first administrator"(visitor, checkpoint, portal) {
     const { admin } = visitor;
     await admin.open();

@@ -10,6 +10,7 @@ mod progress;
 mod quorum;
 mod restore;
 mod serve;
+mod service;
 mod upgrade;
 
 use std::ffi::OsString;
@@ -79,6 +80,13 @@ enum Command {
         /// The language of the email, such as en or de
         #[arg(long, default_value = "en")]
         language: Language,
+    },
+    /// Prints a link that creates the first administrator
+    #[command(after_help = examples(&["setup-link"]))]
+    SetupLink {
+        /// Prints JSON
+        #[arg(long)]
+        json: bool,
     },
     /// Manages accounts, their groups and their roles
     #[command(after_help = examples(&["accounts why ada@example.org"]))]
@@ -229,6 +237,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
             println!("The mail server accepted an email to {to}.");
             Ok(())
         }
+        Command::SetupLink { json } => operator::run(config, Request::SetupLink, json).await,
         Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
         Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
         Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
@@ -297,7 +306,7 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 38;
+    const SCREEN_ROWS: usize = 39;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {

@@ -16,6 +16,7 @@ use postern_app::Services;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use url::Url;
 
+use super::service;
 use crate::app::{App, Platform};
 use crate::applications;
 use crate::config::{Config, ConfigSources, Mail};
@@ -50,6 +51,11 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
             "the store is empty: starting a new portal without accounts. If this is not the first start, stop Postern \
              and check data_dir, its volume and redis.url, or restore a backup"
         );
+    }
+    // The link itself is never logged, because more people can read a log than may administer the portal.
+    if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {
+        let program = service::operator_program();
+        tracing::info!("there is no administrator yet: run `{program} setup-link` to create one");
     }
     let socket = bind("address", config.address).await?;
 

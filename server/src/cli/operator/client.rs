@@ -37,6 +37,9 @@ pub(super) async fn send(
         if request.sends_email() {
             eprintln!("postern: the portal is not running; emails are queued until it starts");
         }
+        if matches!(request, Request::SetupLink) {
+            eprintln!("postern: the portal is not running; start it before you open the link");
+        }
     }
     let services = app::open_for_command(config).await?;
     let user = process::current_operator();
@@ -47,7 +50,11 @@ pub(super) async fn send(
 
 /// Fails if the store does not exist, because opening it would create an empty store.
 pub(super) fn check_store_exists(config: &Config) -> Result<()> {
-    ensure!(store::exists(config), "there is no store in {}; check data_dir", config.data_dir.display());
+    ensure!(
+        store::exists(config),
+        "there is no store in {}; check data_dir and --config, or start the portal first",
+        config.data_dir.display()
+    );
     Ok(())
 }
 

@@ -69,6 +69,7 @@ async fn dispatch(
     }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
+        Request::SetupLink => setup_link(services, admin).await?,
         Request::Accounts(command) => accounts(admin, command, mail_failure, replies).await?,
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
@@ -133,6 +134,13 @@ async fn dispatch(
             }
         }
     }))
+}
+
+async fn setup_link(services: &Services, admin: &AdminService) -> Result<Output, CommandError> {
+    match services.setup.issue_link(admin.actor()).await? {
+        Some(link) => Ok(Output::new(&link, text::setup_link)),
+        None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
+    }
 }
 
 async fn accounts(

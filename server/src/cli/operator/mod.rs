@@ -1,5 +1,5 @@
-//! Commands for operators: `accounts`, `invitations`, `tokens`, `apps`, `groups`, `audit`, `gate`, `clients`, `backup`
-//! and `rotate-keys`.
+//! Commands for operators: `setup-link`, `accounts`, `invitations`, `tokens`, `apps`, `groups`, `audit`, `gate`,
+//! `clients`, `backup` and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in

@@ -16,6 +16,7 @@ use crate::cli::examples;
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum Request {
+    SetupLink,
     Accounts(AccountsCommand),
     Invitations(InvitationsCommand),
     Tokens(TokensCommand),

@@ -10,6 +10,7 @@ use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_app::oidc::DeviceView;
+use postern_app::setup::IssuedSetupLink;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;
@@ -68,6 +69,19 @@ pub fn list(items: &[impl ToString]) -> String {
         items.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
     }
 }
+
+pub fn setup_link(link: &IssuedSetupLink) -> String {
+    let purpose = "Open this link in your browser to create the first administrator.";
+    format!("{}\n{purpose} It works once, until {}.\n", link.url.expose(), link.expires_at)
+}
+
+/// Why there is no set-up link, and what to do instead.
+pub const HAS_ADMINISTRATOR: &str = "\
+this portal already has an administrator. Use one of these commands instead:
+  postern accounts list --status has-role            shows who it is
+  postern accounts recovery-link ACCOUNT             lets them add a new passkey
+  postern accounts approve-key ACCOUNT FINGERPRINT   confirms that passkey for the role
+  postern accounts role grant ACCOUNT administrator  appoints another administrator";
 
 pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
     let warning = "Verify the owner's identity, and do not send it to their mailbox.";

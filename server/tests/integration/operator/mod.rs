@@ -12,6 +12,7 @@ mod doctor;
 mod groups;
 mod organisation;
 mod progress;
+mod setup_link;
 mod stored_apps;
 
 use std::io::{Read, Write as _};

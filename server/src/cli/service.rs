@@ -1,0 +1,13 @@
+//! The installation as a systemd service, whose settings `postern-admin` passes to the commands.
+
+use std::env;
+
+/// `postern-admin` is installed beside the binary together with the unit. A build or a container has none.
+pub(super) fn is_installed() -> bool {
+    env::current_exe().is_ok_and(|binary| binary.with_file_name("postern-admin").exists())
+}
+
+/// Returns what the operator types before a command such as `setup-link`.
+pub(super) fn operator_program() -> &'static str {
+    if is_installed() { "sudo postern-admin" } else { "postern" }
+}
