@@ -52,6 +52,7 @@ impl Model {
     pub async fn grant_role(&mut self, index: Index) -> Option<()> {
         self.app.portal.admin.grant_role(&self.address, Role::Administrator, None).await.done();
         self.role_keys.get_or_insert_default();
+        self.setup_links.void_all();
         Box::pin(self.apply(Event::OperatorApproves, index)).await?;
         self.next_step().await;
         Box::pin(self.act(Actor::Owner, Action::SignInWithPasskey, index)).await
@@ -146,6 +147,7 @@ impl Model {
             }
             Event::Device(event) => Box::pin(self.apply_to_device(event, index)).await?,
             Event::Stored(change) => Box::pin(self.change_stored(change, index)).await,
+            Event::Setup(event) => Box::pin(self.apply_to_setup(event)).await?,
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.set_address(&address, &self.mail_address()).await.done();
@@ -169,6 +171,7 @@ impl Model {
                 restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");
                 portal.oidc.end_invalid_grants().await.expect("a store");
                 self.revoke_grants(|_| true);
+                self.setup_links.void_all();
             }
         }
         Some(())

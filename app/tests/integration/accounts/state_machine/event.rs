@@ -81,6 +81,7 @@ pub enum Event {
     CodeIsReplayed,
     Device(DeviceEvent),
     Stored(StoredChange),
+    Setup(SetupEvent),
     OwnerRecovers,
     BackUp,
     RestoreBackup,
@@ -107,6 +108,16 @@ pub enum StoredChange {
     RenameGroup,
     /// Deletes the group, and creates one of the same name.
     RecreateGroup,
+}
+
+/// What happens to set-up links. Each of these needs a portal without an administrator.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum SetupEvent {
+    OperatorIssuesLink,
+    OperatorUsesLink,
+    /// The owner gets the role while a link is valid, and loses it again.
+    AdministratorComesAndGoes,
+    LinkExpires,
 }
 
 /// What an attacker with the help desk role tries in the console.
@@ -206,7 +217,7 @@ const ACTIONS: [(Action, u32); 24] = [
 const SCENARIOS: [Action; 5] =
     [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
 
-const ENVIRONMENT: [(Event, u32); 26] = [
+const ENVIRONMENT: [(Event, u32); 30] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -230,6 +241,10 @@ const ENVIRONMENT: [(Event, u32); 26] = [
     (Event::Stored(StoredChange::Membership), 2),
     (Event::Stored(StoredChange::RenameGroup), 1),
     (Event::Stored(StoredChange::RecreateGroup), 1),
+    (Event::Setup(SetupEvent::OperatorIssuesLink), 4),
+    (Event::Setup(SetupEvent::OperatorUsesLink), 2),
+    (Event::Setup(SetupEvent::AdministratorComesAndGoes), 1),
+    (Event::Setup(SetupEvent::LinkExpires), 1),
     (Event::OwnerRecovers, 6),
     (Event::BackUp, 7),
     (Event::RestoreBackup, 6),

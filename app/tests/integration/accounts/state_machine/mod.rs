@@ -10,6 +10,7 @@ mod event;
 mod invariants;
 mod model;
 mod scenarios;
+mod setup_links;
 mod stored;
 
 use std::cell::RefCell;
@@ -75,6 +76,7 @@ async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event
         }
         model.next_step().await;
         model.check_invariants().await;
+        Box::pin(model.check_setup_links()).await;
     }
     successes
 }

@@ -13,6 +13,7 @@ use proptest::sample::Index;
 use serde_json::json;
 
 use super::event::{Actor, Threat};
+use super::setup_links::SetupLinks;
 use super::stored::Stored;
 use crate::accounts::applications::{Client, accepted, handle_in, register};
 use crate::accounts::setup::{HOUR, MINUTE, hotp, invitation_token, link_token_in, recovery, totp};
@@ -116,6 +117,7 @@ pub struct Model {
     pub links: Vec<Link>,
     /// The tokens of a replaced invitation, and of the one that the owner has accepted.
     pub invitation_links: Vec<String>,
+    pub setup_links: SetupLinks,
     pub emails_read: usize,
     pub sessions: Vec<Visitor>,
     pub origins: BTreeMap<SessionHandle, Origin>,
@@ -178,6 +180,7 @@ impl Model {
             credentials: Vec::new(),
             links: Vec::new(),
             invitation_links,
+            setup_links: SetupLinks::default(),
             emails_read: 0,
             app_passwords: Vec::new(),
             revoked: (0, 0),
