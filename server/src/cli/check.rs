@@ -98,7 +98,7 @@ pub async fn probe_mail(config: &Config) -> Result<String> {
 }
 
 /// Checks that this user could create a store, by creating a file and deleting it at once.
-fn check_writable(dir: &Path) -> io::Result<()> {
+pub(super) fn check_writable(dir: &Path) -> io::Result<()> {
     let existing = dir.ancestors().find(|path| path.exists()).unwrap_or_else(|| Path::new("."));
     let probe = existing.join(format!(".postern-check-{}", std::process::id()));
     std::fs::OpenOptions::new().write(true).create_new(true).open(&probe)?;

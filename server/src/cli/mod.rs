@@ -4,6 +4,7 @@ mod check;
 mod dev_cert;
 mod doctor;
 mod health;
+mod init;
 mod operator;
 mod password;
 mod progress;
@@ -31,6 +32,7 @@ use crate::{mail, process};
 
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
+use init::InitArgs;
 use operator::{
     AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, GateArgs, GroupsArgs, InvitationsArgs, Request, TokensArgs,
 };
@@ -61,6 +63,9 @@ struct CommandLine {
 enum Command {
     /// Runs the portal (the default command)
     Serve,
+    /// Creates the configuration and the master key
+    #[command(after_help = init::after_help())]
+    Init(InitArgs),
     /// Validates the configuration and prints the effective settings
     #[command(after_help = examples(&["check-config --connect"]))]
     CheckConfig {
@@ -193,6 +198,7 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
     // These commands work without a valid configuration.
     match command {
         Command::Quorum(args) => quorum::run(&args, &sources)?,
+        Command::Init(args) => init::run(&args, &sources)?,
         Command::HashPassword => password::run()?,
         Command::DevCert(args) => dev_cert::run(&args)?,
         Command::Man { folder } => {
@@ -251,7 +257,8 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Upgrade { json } => upgrade::run(config, json).await,
         Command::RotateKeys { drop_old, json } => operator::run(config, Request::RotateKeys { drop_old }, json).await,
         Command::Health => health::run(config).await,
-        Command::Quorum(_)
+        Command::Init(_)
+        | Command::Quorum(_)
         | Command::HashPassword
         | Command::DevCert(_)
         | Command::Man { .. }
@@ -306,7 +313,7 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 39;
+    const SCREEN_ROWS: usize = 40;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {

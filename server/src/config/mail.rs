@@ -112,7 +112,7 @@ impl SmtpServer {
         let (encryption, default_port) = match (url.scheme(), url.query().unwrap_or_default()) {
             ("smtps", "" | "tls=required") => (SmtpEncryption::Tls, 465),
             ("smtp", "tls=required") => (SmtpEncryption::StartTls, 587),
-            ("smtp", "") if is_loopback(&host) => (SmtpEncryption::None, 25),
+            ("smtp", "") if is_loopback_host(&host) => (SmtpEncryption::None, 25),
             ("smtp", "") => return Err(invalid(&format!("would send codes to {host} unencrypted"))),
             _ => return Err(invalid("unsupported scheme or option")),
         };
@@ -120,7 +120,8 @@ impl SmtpServer {
     }
 }
 
-fn is_loopback(host: &str) -> bool {
+/// Returns whether a host name, or an IP address without brackets, means this machine.
+pub(crate) fn is_loopback_host(host: &str) -> bool {
     host.eq_ignore_ascii_case("localhost") || host.parse::<IpAddr>().is_ok_and(|ip| ip.to_canonical().is_loopback())
 }
 

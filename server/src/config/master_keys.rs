@@ -33,7 +33,7 @@ pub struct MasterKeyError {
 }
 
 /// Parses keys separated by commas or line breaks. The error names the position of an invalid key, not its value.
-pub(super) fn parse(text: &str) -> ParseResult<Vec<MasterBytes>> {
+pub(crate) fn parse(text: &str) -> ParseResult<Vec<MasterBytes>> {
     let mut keys = Vec::new();
     for (text, number) in text.split([',', '\n']).map(str::trim).filter(|item| !item.is_empty()).zip(1..) {
         let invalid = |reason: &str| format!("key {number} {reason}; {KEYGEN_HINT}");
@@ -65,14 +65,19 @@ pub(super) fn read(path: &Path) -> io::Result<Option<Vec<MasterBytes>>> {
     }
 }
 
+/// Returns a random key in base64.
+pub(crate) fn new_master_key(entropy: &dyn Entropy) -> Secret<String> {
+    let mut key = [0; 32];
+    entropy.fill(&mut key);
+    Secret::new(BASE64.encode(Secret::new(key).expose()))
+}
+
 /// Generates a key file in `directory`. It is written under a temporary name and then linked, so an existing key is
 /// never overwritten and concurrent processes agree on one.
 pub(super) fn generate(directory: &Path, path: &Path, entropy: &dyn Entropy) -> io::Result<()> {
-    let mut key = [0; 32];
+    let encoded = new_master_key(entropy);
     let mut suffix = [0; 8];
-    entropy.fill(&mut key);
     entropy.fill(&mut suffix);
-    let encoded = Secret::new(BASE64.encode(Secret::new(key).expose()));
     let temp_path = directory.join(format!("master.key.{}", HEXLOWER.encode(&suffix)));
     let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temp_path)?;
     file.write_all(encoded.expose().as_bytes())?;

@@ -38,8 +38,10 @@ use postern_core::seal::{MasterBytes, PasswordHash};
 
 pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
+pub(crate) use mail::is_loopback_host;
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 pub use master_keys::{MasterKeyError, MasterKeys};
+pub(crate) use master_keys::{new_master_key, parse as parse_master_keys};
 pub use origin::PublicOrigin;
 pub(crate) use parse::log_filter;
 pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
@@ -244,6 +246,18 @@ impl Config {
         let (mut reader, _) = sources::merge(sources, &SETTINGS);
         reader.errors.0.clear();
         reader.parse("public_origin", PublicOrigin::parse).ok_or(reader.errors)
+    }
+
+    /// Loads only the mail settings, ignoring errors in other settings.
+    pub(crate) fn mail(sources: &ConfigSources) -> Result<Mail, ConfigErrors> {
+        let (mut reader, _) = sources::merge(sources, &SETTINGS);
+        reader.errors.0.clear();
+        mail::section().read(&mut reader).filter(|_| reader.errors.0.is_empty()).ok_or(reader.errors)
+    }
+
+    /// Merges the sources without parsing the values.
+    pub(crate) fn raw_values(sources: &ConfigSources) -> RawValues {
+        sources::merge(sources, &SETTINGS).0.values
     }
 
     pub fn is_demo(&self) -> bool {

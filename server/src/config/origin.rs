@@ -21,6 +21,7 @@ pub(super) fn listen_address(reader: &Reader) -> Option<SocketAddr> {
 pub struct PublicOrigin {
     ascii: String,
     host: String,
+    port: u16,
     is_https: bool,
 }
 
@@ -44,7 +45,8 @@ impl PublicOrigin {
         if host.ends_with('.') {
             return Err(expected("a host name without a trailing dot", text));
         }
-        let origin = Self { ascii, host: host.to_owned(), is_https: url.scheme() == "https" };
+        let port = url.port_or_known_default().unwrap_or_default();
+        let origin = Self { ascii, host: host.to_owned(), port, is_https: url.scheme() == "https" };
         if !origin.is_https && !origin.is_loopback() {
             return Err(expected(format!("https://{host}, as WebAuthn requires"), text));
         }
@@ -59,6 +61,11 @@ impl PublicOrigin {
     /// Returns the lowercase Punycode host name, which is also the WebAuthn RP ID.
     pub fn host(&self) -> &str {
         &self.host
+    }
+
+    /// Returns the port, which may be the scheme's default.
+    pub fn port(&self) -> u16 {
+        self.port
     }
 
     /// Returns `host[:port]`, as sent in the `Host` header.

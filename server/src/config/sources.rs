@@ -42,16 +42,18 @@ impl ConfigSources {
     }
 
     /// Returns the configuration file path: `--config`, then `POSTERN_CONFIG`, then `postern.toml` if it exists.
-    fn file(&self) -> Option<(PathBuf, Source)> {
+    pub(crate) fn file(&self) -> Option<(PathBuf, Source)> {
+        let default = Path::new(DEFAULT_FILE);
+        self.explicit_file().or_else(|| default.exists().then(|| (default.to_owned(), Source::Default)))
+    }
+
+    /// Returns the file that `--config` or else `POSTERN_CONFIG` names.
+    pub(crate) fn explicit_file(&self) -> Option<(PathBuf, Source)> {
         if let Some(path) = &self.file {
             return Some((path.clone(), Source::Flag("config".into())));
         }
-        let variable = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty());
-        if let Some((name, value)) = variable {
-            return Some((value.into(), Source::Variable(name.clone())));
-        }
-        let default = Path::new(DEFAULT_FILE);
-        default.exists().then(|| (default.to_owned(), Source::Default))
+        let (name, value) = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty())?;
+        Some((value.into(), Source::Variable(name.clone())))
     }
 }
 

@@ -3,6 +3,7 @@
 mod config;
 mod doc_links;
 mod http;
+mod init;
 mod mail;
 mod operator;
 mod release_fixtures;
