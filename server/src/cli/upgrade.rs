@@ -1,11 +1,13 @@
 //! `postern upgrade`: backs up a store of version 0.1.0, and converts it.
 
 use std::fs::DirBuilder;
-use std::os::unix::fs::DirBuilderExt as _;
-use std::path::PathBuf;
+use std::io;
+use std::os::unix::fs::{DirBuilderExt as _, MetadataExt as _, lchown};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result, ensure};
+use nix::unistd::Uid;
 use postern_app::audit::StoreMemory;
 use postern_app::maintenance::{
     Converter, ExcludedAccount, Upgrade, UpgradeStage, excluded_accounts, import_old_events,
@@ -17,7 +19,7 @@ use serde_json::json;
 
 use super::progress;
 use crate::app;
-use crate::backup::{BackupFile, Encoder, Header};
+use crate::backup::{BackupFile, Encoder, Header, parent_dir};
 use crate::config::Config;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::store::{self, OpenStore};
@@ -136,8 +138,11 @@ pub(super) fn warn_of(problems: &[String]) {
 async fn write_backup(config: &Config, upgrade: &Upgrade<'_>, now: Timestamp) -> Result<PathBuf> {
     let _spinner = progress::spinner("Backing up");
     let dir = config.backup.as_ref().map_or(&config.data_dir, |backup| &backup.dir).join(BACKUP_DIR);
-    DirBuilder::new().recursive(true).mode(0o700).create(&dir).with_context(|| dir.display().to_string())?;
+    create_backup_dir(&dir).with_context(|| dir.display().to_string())?;
     let mut file = BackupFile::create(&dir, now)?;
+    if Uid::effective().is_root() {
+        file.chown_if_in(&dir)?;
+    }
     let (position, values) = upgrade.backup().await?;
     let (mut encoder, header) = Encoder::begin(&Header {
         version: "0.1.0".to_owned(),
@@ -154,6 +159,22 @@ async fn write_backup(config: &Config, upgrade: &Upgrade<'_>, now: Timestamp) ->
     }
     file.append(&encoder.end(|hash| upgrade.seal_backup(hash)))?;
     Ok(file.finish()?)
+}
+
+/// Creates a private directory and its parents. Root gives each to the owner of its parent, so that the service can
+/// still write its own backups.
+fn create_backup_dir(dir: &Path) -> io::Result<()> {
+    if dir.is_dir() {
+        return Ok(());
+    }
+    let parent = parent_dir(dir);
+    create_backup_dir(parent)?;
+    DirBuilder::new().mode(0o700).create(dir)?;
+    if Uid::effective().is_root() {
+        let owner = parent.metadata()?;
+        lchown(dir, Some(owner.uid()), Some(owner.gid()))?;
+    }
+    Ok(())
 }
 
 fn print_report(excluded: &[ExcludedAccount]) {
