@@ -209,6 +209,9 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout());
         }
         command => {
+            if !matches!(command, Command::Serve) {
+                service::warn_if_settings_are_unused(&sources);
+            }
             let config = Config::load(&sources).map_err(|errors| match command {
                 Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
                 _ => errors.into(),

@@ -2,6 +2,8 @@
 
 use std::env;
 
+use crate::config::ConfigSources;
+
 /// `postern-admin` is installed beside the binary together with the unit. A build or a container has none.
 pub(super) fn is_installed() -> bool {
     env::current_exe().is_ok_and(|binary| binary.with_file_name("postern-admin").exists())
@@ -10,4 +12,11 @@ pub(super) fn is_installed() -> bool {
 /// Returns what the operator types before a command such as `setup-link`.
 pub(super) fn operator_program() -> &'static str {
     if is_installed() { "sudo postern-admin" } else { "postern" }
+}
+
+/// Without a configuration file, a command acts on a demo in the working directory, which is rarely what is meant.
+pub(super) fn warn_if_settings_are_unused(sources: &ConfigSources) {
+    if is_installed() && sources.file().is_none() {
+        eprintln!("postern: warning: not using the settings of the service; run the command with `sudo postern-admin`");
+    }
 }
