@@ -1,4 +1,4 @@
-# Publishes a tagged version: tarballs, Debian packages, SBOMs, checksums and the container image.
+# Publishes a tagged version: tarballs, Debian packages, SBOMs, checksums, the container image and its Compose files.
 name: release
 on:
   push:
@@ -72,7 +72,7 @@ jobs:
           cat target/release-*/package/SHA256SUMS >target/assets/SHA256SUMS
           (cd target/assets && sha256sum --check SHA256SUMS)
           deploy/package/release-notes "$GITHUB_REF_NAME" >target/notes.md
-      - name: Publish the image
+      - name: Publish the image, and name it in the Compose files
         env:
           TOKEN: ${{ github.token }}
         run: |
@@ -82,6 +82,10 @@ jobs:
           buildah login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$TOKEN"
           buildah manifest push --all --digestfile target/digest postern "docker://$image"
           printf '\nContainer image: %s\n' "$image@$(cat target/digest)" >>target/notes.md
+          name_image="s,POSTERN_IMAGE:-postern,POSTERN_IMAGE:-$image,"
+          sed "$name_image" deploy/compose/single/compose.yaml >target/assets/compose.yaml
+          sed "$name_image" deploy/compose/behind-proxy/compose.yaml >target/assets/compose-behind-proxy.yaml
+          (cd target/assets && sha256sum compose*.yaml >>SHA256SUMS)
       - name: Publish the release
         env:
           GH_TOKEN: ${{ github.token }}
