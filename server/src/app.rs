@@ -351,6 +351,8 @@ async fn open_services(
         is_store_shared: store::is_shared(config),
         origin: config.public_origin.as_str().to_owned(),
         listen_address: config.address,
+        terminates_tls: config.tls.is_some(),
+        has_trusted_proxies: !config.trusted_proxies.is_empty(),
         branding: config.branding.clone(),
         expected_store: store::read_marker(&config.data_dir)?,
         ..config.settings.clone()

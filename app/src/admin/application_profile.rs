@@ -1,16 +1,19 @@
 //! What the page of an application in the console shows: whom it admits, whom it has refused, and how it connects.
 
+use std::fmt;
 use std::net::{Ipv4Addr, SocketAddr};
 
 use postern_core::engine::InternalError;
 use postern_core::model::Permission::ReadAccounts;
 use postern_core::model::Timestamp;
+use url::Url;
 
 use super::applications::{ApplicationDetails, ApplicationView, RefusalView};
 use super::error::{AdminRefusal, Result, UseCaseError};
 use super::service::AdminService;
 use super::views::{NamedPerson, PAGE_SIZE};
 use crate::applications::{AccessVerdict, Application, Catalog, Principal, RemoteUser};
+use crate::settings::Settings;
 use crate::users::records::PersonRow;
 use crate::users::{AccountFilter, AccountOrder};
 
@@ -52,10 +55,44 @@ pub(super) struct AdmittedPeople {
 #[derive(Clone, Debug)]
 pub(super) struct ConnectionSettings {
     pub issuer: String,
-    /// Where a proxy on the same machine reaches the portal.
-    pub address: SocketAddr,
+    pub address: PortalAddress,
+    pub has_trusted_proxies: bool,
     pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
+}
+
+/// Where a reverse proxy reaches the portal. Displays as `host:port`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum PortalAddress {
+    /// The listen address, for a proxy on the same machine.
+    Http(SocketAddr),
+    /// The public address of a portal that terminates TLS itself.
+    Https { host: String, port: u16 },
+}
+
+impl PortalAddress {
+    fn of(settings: &Settings) -> Self {
+        if settings.terminates_tls
+            && let Ok(origin) = Url::parse(&settings.origin)
+            && let (Some(host), Some(port)) = (origin.host_str(), origin.port_or_known_default())
+        {
+            return Self::Https { host: host.to_owned(), port };
+        }
+        let mut address = settings.listen_address;
+        if address.ip().is_unspecified() {
+            address.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        Self::Http(address)
+    }
+}
+
+impl fmt::Display for PortalAddress {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Http(address) => write!(formatter, "{address}"),
+            Self::Https { host, port } => write!(formatter, "{host}:{port}"),
+        }
+    }
 }
 
 impl AdminService {
@@ -119,15 +156,30 @@ impl AdminService {
     pub(super) async fn connection_settings(&self) -> Result<ConnectionSettings> {
         self.require(ReadAccounts)?;
         let catalog = self.registry.current().await?;
-        let mut address = self.backend.settings.listen_address;
-        if address.ip().is_unspecified() {
-            address.set_ip(Ipv4Addr::LOCALHOST.into());
-        }
         Ok(ConnectionSettings {
             issuer: self.provider.issuer().to_owned(),
-            address,
+            address: PortalAddress::of(&self.backend.settings),
+            has_trusted_proxies: self.backend.settings.has_trusted_proxies,
             cookie_domains: catalog.gate().cookie_domains.clone(),
             remote_user: catalog.gate().remote_user,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn proxy_reaches_the_listen_address_unless_the_portal_terminates_tls() {
+        let behind_proxy = Settings {
+            origin: "https://mfa.example.org".into(),
+            listen_address: ([0, 0, 0, 0], 3000).into(),
+            ..Settings::default()
+        };
+        assert_eq!(PortalAddress::of(&behind_proxy), PortalAddress::Http(([127, 0, 0, 1], 3000).into()));
+
+        let with_tls = Settings { terminates_tls: true, ..behind_proxy };
+        assert_eq!(PortalAddress::of(&with_tls), PortalAddress::Https { host: "mfa.example.org".into(), port: 443 });
     }
 }

@@ -30,6 +30,10 @@ crate::settings! {
         pub origin: String = computed(|_| "http://localhost:3000".to_owned()),
         /// Where the server listens, for the proxy configuration that the console shows.
         pub listen_address: SocketAddr = computed(|_| SocketAddr::from(([127, 0, 0, 1], 3000))),
+        /// Whether the server listens for HTTPS, without a reverse proxy in front of it.
+        pub terminates_tls: bool = computed(|_| false),
+        /// Whether `trusted_proxies` has an entry. Without one, the gate answers nobody.
+        pub has_trusted_proxies: bool = computed(|_| false),
         /// Whether emails go to the demo outbox instead of a mail server.
         pub is_demo: bool = computed(|_| false),
         /// Whether the store is Redis, where a failover can leave an instance with an outdated primary.

@@ -43,7 +43,7 @@ test("protect an application behind the proxy", async ({ adminConsole: admin }) 
     await admin.click(admin.link("Caddy"));
   });
 
-  await expect(admin.main).toContainText(/forward_auth 127\.0\.0\.1:\d+ \{/);
+  await expect(admin.main).toContainText(`forward_auth ${admin.company.portal.origin} {`);
   await expect(admin.main).not.toContainText("127.0.0.1:3000");
   await bruno.use("Wiki");
   const ada = await secondBrowser(admin);

@@ -5,8 +5,8 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 
 use super::page::{Tab, can_change, warnings};
-use super::proxies::Proxy;
-use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
+use super::proxies::{Proxy, ProxyFile};
+use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings, PortalAddress};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{
     Banner, Bullets, Chips, Columns, CopyValue, Filters, NavLink, Panel, Section, url,
@@ -40,7 +40,7 @@ pub fn connection_tab(
 ) -> AnyView {
     let application = &profile.application;
     let content = match &application.settings.hosts {
-        Some(hosts) => proxy_tab(frame, profile, settings, proxy, proxy.files(settings.address, hosts)),
+        Some(hosts) => proxy_tab(frame, profile, settings, proxy, proxy.files(&settings.address, hosts)),
         None => openid_tab(frame, profile, settings),
     };
     (warnings(frame, application), content).into_any()
@@ -137,43 +137,59 @@ fn proxy_links(id: &str) -> AnyView {
         .into_any()
 }
 
-/// `files` are the names and the texts of the files of `chosen`.
+/// Renders the tab for the `chosen` proxy, whose configuration is `files`.
 pub fn proxy_tab(
     frame: &Frame,
     profile: &ApplicationProfile,
     settings: &ConnectionSettings,
     chosen: Proxy,
-    files: Vec<(&'static str, String)>,
+    files: Vec<ProxyFile>,
 ) -> AnyView {
     let id = &profile.application.id;
     let choice = |proxy: Proxy| NavLink::new(proxy.name(), proxy_url(id, proxy)).current(proxy == chosen);
     let choices: Vec<NavLink> = Proxy::ALL.map(choice).into();
-    let files: Vec<_> = files.into_iter().map(|(name, text)| copy(name.replace('.', "-"), name, text)).collect();
     let actions = status(profile, frame.now);
     let values = proxy_values(settings);
     let side = view! { <Panel title=t!("console-app-connection") actions is_padded=true>{values}</Panel> }.into_any();
-    let side = (side, checklist()).into_any();
-    let omitted = chosen.omitted_hosts(profile.application.settings.hosts.as_deref().unwrap_or_default());
-    let warning = (!omitted.is_empty()).then(|| {
-        let text = t!("console-app-omitted-hosts", hosts = omitted.join(", "));
-        view! { <Banner tone=Tone::Warning>{text}</Banner> }
-    });
+    let side = (side, checklist(&settings.address)).into_any();
+    let content = configuration(chosen, profile.application.settings.hosts.as_deref().unwrap_or_default(), files);
+    let untrusted = (!settings.has_trusted_proxies)
+        .then(|| view! { <Banner tone=Tone::Warning>{t!("console-app-no-trusted-proxies")}</Banner> });
     view! {
+        {untrusted}
         <Columns side>
-            <Section title=t!("console-app-configuration") hint=t!("console-app-configuration", "hint")>
-                <Filters><Chips choices /></Filters>
-                {warning}
-                <div class="proxy-files">{files}</div>
-            </Section>
+            <Section title=t!("console-app-configuration")><Filters><Chips choices /></Filters>{content}</Section>
         </Columns>
     }
     .into_any()
 }
 
-fn checklist() -> AnyView {
+/// Returns the files of a proxy, with what is left to do by hand.
+fn configuration(proxy: Proxy, hosts: &[String], files: Vec<ProxyFile>) -> AnyView {
+    let warning = |text: String| view! { <Banner tone=Tone::Warning>{text}</Banner> }.into_any();
+    if files.is_empty() {
+        return warning(t!("console-app-needs-plain-http", proxy = proxy.name()));
+    }
+    let hint = match proxy {
+        Proxy::Nginx => t!("console-app-configuration", "nginx"),
+        Proxy::Caddy => t!("console-app-configuration", "caddy"),
+        Proxy::Traefik | Proxy::Haproxy => t!("console-app-configuration", "files"),
+    };
+    let omitted = proxy.omitted_hosts(hosts);
+    let omitted = (!omitted.is_empty()).then(|| warning(t!("console-app-omitted-hosts", hosts = omitted.join(", "))));
+    let show = |(index, file): (usize, ProxyFile)| copy(format!("proxy-file-{index}"), file.name, file.text);
+    let files: Vec<AnyView> = files.into_iter().enumerate().map(show).collect();
+    view! { <div class="proxy-files"><p>{hint}</p>{omitted}{files}</div> }.into_any()
+}
+
+fn checklist(portal: &PortalAddress) -> AnyView {
+    let address = match portal {
+        PortalAddress::Http(_) => t!("console-app-proxy-checks", "http"),
+        PortalAddress::Https { .. } => t!("console-app-proxy-checks", "https"),
+    };
     let items = vec![
         t!("console-app-proxy-checks", "trusted"),
-        t!("console-app-proxy-checks", "address"),
+        address,
         t!("console-app-proxy-checks", "direct"),
         t!("console-app-proxy-checks", "hosts"),
     ];

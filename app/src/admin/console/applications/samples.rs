@@ -7,10 +7,12 @@ use super::check::{self, Answer, Check};
 use super::connection::{connection_tab, proxy_tab};
 use super::list::{self, ListQuery};
 use super::page::{self, Tab};
-use super::proxies::Proxy;
+use super::proxies::{Proxy, ProxyFile};
 use super::refusals::RefusedRequest;
 use super::{delete, new, people, secrets, settings, tabs};
-use crate::admin::application_profile::{AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings};
+use crate::admin::application_profile::{
+    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress,
+};
 use crate::admin::console::Frame;
 use crate::admin::console::audit::sample_entries;
 use crate::admin::{AccountPage, ApplicationCredentials, ApplicationView, ConnectionKind, NamedPerson, RefusalView};
@@ -67,7 +69,12 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         connection_tab(frame, it, &portal(), Proxy::Nginx)
     });
     add("application-proxy-files", wiki(), Tab::Connection, &|frame, it| {
-        proxy_tab(frame, it, &portal(), Proxy::Caddy, vec![("Caddyfile", "# The file".to_owned())])
+        proxy_tab(frame, it, &portal(), Proxy::Caddy, vec![ProxyFile::new("/etc/caddy/Caddyfile", "# The block")])
+    });
+    add("application-proxy-not-ready", wiki(), Tab::Connection, &|frame, it| {
+        let address = PortalAddress::Https { host: "mfa.example.org".into(), port: 443 };
+        let settings = ConnectionSettings { address, has_trusted_proxies: false, ..portal() };
+        connection_tab(frame, it, &settings, Proxy::Traefik)
     });
     add("application-activity", forge(), Tab::Activity, &|frame, it| {
         tabs::activity_tab(frame, &it.application.id, Some(sample_entries()), refusals())
@@ -79,7 +86,8 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
 fn portal() -> ConnectionSettings {
     ConnectionSettings {
         issuer: "https://mfa.example.org".into(),
-        address: ([127, 0, 0, 1], 3000).into(),
+        address: PortalAddress::Http(([127, 0, 0, 1], 3000).into()),
+        has_trusted_proxies: true,
         cookie_domains: vec!["example.org".into()],
         remote_user: RemoteUser::Id,
     }

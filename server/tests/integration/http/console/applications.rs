@@ -147,13 +147,25 @@ async fn application_behind_the_proxy_is_added_with_the_tested_configuration() {
     assert_eq!(form.attributes("[aria-invalid='true']", "name"), ["hosts"]);
     let page = browser.submit(&form, ADD_PROXY, &[("hosts", "notes.example.org\r\nnotes.example.net")]).await;
     assert_shows(&page, "Notes was added.");
-    assert_shows(&page, "proxy_pass http://postern/api/v1/auth-request;");
+    assert_shows(&page, "proxy_pass http://notes.example.org.postern/api/v1/auth-request;");
     let page = click(&mut browser, &page, "a[href$='proxy=haproxy']").await;
     assert_shows(&page, "-i notes.example.org notes.example.net }");
 
     let form = follow(&mut browser, &page, "settings").await;
     let saved = browser.submit(&form, CHANGE, &[("hosts", "notes.example.org")]).await;
     assert_eq!(saved.texts("main .points li"), ["notes.example.net allows nobody now."]);
+}
+
+#[tokio::test]
+async fn connection_tab_warns_only_while_no_proxy_is_trusted() {
+    for (proxies, warns) in [("", true), ("192.0.2.1", false)] {
+        let (app, _rules) = gate::open(Backend::Embedded, &[("POSTERN_TRUSTED_PROXIES", proxies)]).await;
+        let mut browser = operator(&app, Some(Role::Administrator)).await;
+        let form = browser.open(NEW_PROXY).await;
+        let page = browser.submit(&form, ADD_PROXY, &[("name", "Notes"), ("hosts", "notes.example.org")]).await;
+        assert_shows(&page, "Notes was added.");
+        assert_eq!(page.text().contains("Postern trusts no proxy yet"), warns, "{proxies:?}");
+    }
 }
 
 #[tokio::test]
