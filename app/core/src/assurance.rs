@@ -1,5 +1,5 @@
 //! Account security policy: the verification each account change requires, and the access it revokes. These pure
-//! functions are called inside the compare-and-set that commits the change. See `docs/security.md` for the guarantees.
+//! functions are called inside the compare-and-set that commits the change. See `docs/concepts/security.md` for the guarantees.
 //!
 //! Each verification has an assurance level ([`FactorStrength`]): email, a code or unapproved security key, or an approved key.
 //! An account's *required* level is the highest it has reached, and only the owner can lower it. Suspension of a factor

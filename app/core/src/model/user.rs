@@ -297,7 +297,7 @@ impl User {
 mod tests {
     use super::*;
 
-    /// Tests the rules of "How records evolve" in `docs/architecture.md`.
+    /// Tests the rules of "Record layout" in `docs/concepts/architecture.md`.
     #[test]
     fn unknown_and_missing_optional_fields_are_accepted() {
         let now = Timestamp::from_secs(1_000);

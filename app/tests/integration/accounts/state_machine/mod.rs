@@ -1,6 +1,6 @@
-//! Model-based test of security guarantees G1 to G7 in `docs/security.md`. Owner, attacker, operator and clock events
-//! run in random order. The model tracks only credential ownership and revocation, independently of the policy under
-//! test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
+//! Model-based test of security guarantees G1 to G7 in `docs/concepts/security.md`. Owner, attacker, operator and clock
+//! events run in random order. The model tracks only credential ownership and revocation, independently of the policy
+//! under test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
 mod actions;
 mod console;
