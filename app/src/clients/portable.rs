@@ -1,5 +1,5 @@
-//! Export and import of a client and its users, with their secrets in plain text. `docs/clients.md` describes the
-//! format.
+//! Export and import of a client and its users, with their secrets in plain text. `docs/reference/mfa-api.md`
+//! describes the format.
 
 use std::ops::AddAssign;
 

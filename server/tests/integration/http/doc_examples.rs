@@ -10,14 +10,16 @@ use testkit::process::Process;
 use testkit::smtp::SmtpServer;
 use testkit::terminal::Terminal;
 
-const CLIENTS: &str = include_str!("../../../../docs/clients.md");
 const MAIL: &str = include_str!("../../../../docs/mail.md");
-const QUORUM: &str = include_str!("../../../../docs/quorum.md");
+const API_KEY: &str = include_str!("../../../../docs/tasks/get-an-api-key.md");
+const QUORUM_API: &str = include_str!("../../../../docs/reference/quorum-api.md");
+const QUORUM_COMMANDS: &str = include_str!("../../../../docs/reference/quorum-commands.md");
+const TOTP: &str = include_str!("../../../../docs/tasks/verify-totp-codes.md");
 
-/// Returns the document's shell code block at `index`.
+/// Returns the document's shell code block at `index`, which may be indented in a list.
 fn commands(document: &'static str, index: usize) -> &'static str {
     let block = document.split("```sh\n").nth(index + 1).expect("a block");
-    block.split_once("\n```").expect("a closing delimiter").0
+    block.split_once("```").expect("a closing delimiter").0
 }
 
 /// Runs a bash script, routing `localhost:3000` to `to` via `.curlrc` (curl) and `http_proxy` (`postern`).
@@ -45,7 +47,9 @@ fn client_api_example_obtains_api_key_from_demo_terminal_and_verifies_code() {
     let mut terminal = Terminal::start(&process.command(&[]));
     let summary = terminal.read_until("/outbox");
     assert!(summary.contains("Open:    http://localhost:3000") && summary.contains("Store:   embedded"), "{summary}");
-    let (mut bash, _home) = bash(&[commands(CLIENTS, 0), commands(CLIENTS, 2)].join("\n"), process.address);
+    let blocks = [(API_KEY, 0), (API_KEY, 1), (TOTP, 0), (TOTP, 1), (TOTP, 2), (TOTP, 3)];
+    let script = blocks.map(|(document, index)| commands(document, index)).join("\n");
+    let (mut bash, _home) = bash(&script, process.address);
     terminal.read_until("Demo email to ops@shop.example");
     let email = terminal.read_until("End of email");
     let is_key = |word: &&str| word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
@@ -64,8 +68,7 @@ fn client_api_example_obtains_api_key_from_demo_terminal_and_verifies_code() {
 #[test]
 fn demo_without_terminal_logs_api_key_email_as_rejected() {
     let mut process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
-    let request = commands(CLIENTS, 0).split_once("\nread ").expect("a prompt for the key").0;
-    let (mut bash, _home) = bash(request, process.address);
+    let (mut bash, _home) = bash(commands(API_KEY, 0), process.address);
     assert!(bash.wait().expect("the command finishes").success());
     let line = process.wait_for_line("\"email ");
     assert!(line.contains("email rejected") && line.contains("postern clients create"), "{line}");
@@ -118,7 +121,7 @@ fn quorum_curl_example_generates_totp_code() {
     let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
     // Retry once: the TOTP time step may roll over between the server's code and oathtool's.
     let tries = (0..2).map(|_| {
-        let (bash, _home) = bash(commands(QUORUM, 0), process.address);
+        let (bash, _home) = bash(commands(QUORUM_API, 0), process.address);
         let output = bash.wait_with_output().expect("the command finishes");
         let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
         assert!(output.status.success(), "{stdout}");
@@ -134,7 +137,7 @@ fn quorum_curl_example_generates_totp_code() {
 #[test]
 fn quorum_cli_example_generates_totp_code() {
     let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
-    let (bash, _home) = bash(commands(QUORUM, 1), process.address);
+    let (bash, _home) = bash(commands(QUORUM_COMMANDS, 0), process.address);
     let output = bash.wait_with_output().expect("the command finishes");
     let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
     assert!(output.status.success(), "{stdout}");
