@@ -1,4 +1,4 @@
-// Other OpenID Connect clients, set up as docs/oidc-clients.md says.
+// Other OpenID Connect clients, set up as the guides in docs/reference/tested-oidc-clients.md say.
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { appendFileSync, chmodSync, chownSync, copyFileSync, mkdirSync } from "node:fs";
