@@ -10,7 +10,7 @@ use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
 use axum::http;
 use reqwest::header::{HOST, ORIGIN, REFERER};
-use reqwest::{Certificate, ClientBuilder, Method, RequestBuilder};
+use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use tower::ServiceExt as _;
 
@@ -24,8 +24,6 @@ pub struct Browser {
     router: Weak<Router>,
     pub address: SocketAddr,
     pub origin: String,
-    /// Whether to connect to `address` with TLS instead of plain HTTP.
-    uses_tls: bool,
     /// Whether to send the headers that only browsers send: `Origin`, `Sec-Fetch-Site`, `Referer`.
     sends_browser_headers: bool,
     pub cookies: BTreeMap<String, String>,
@@ -36,22 +34,14 @@ pub struct Browser {
 impl Browser {
     pub fn new(address: SocketAddr, origin: &str) -> Self {
         Self {
-            client: client_builder([]).build().expect("a client"),
+            client: client(),
             router: Weak::new(),
             address,
             origin: origin.to_owned(),
-            uses_tls: false,
             sends_browser_headers: true,
             cookies: BTreeMap::new(),
             openapi: Arc::default(),
         }
-    }
-
-    /// Returns a browser that reaches `https://{host}` at `address` and trusts only the certificate in `root_pem`.
-    pub fn with_tls(address: SocketAddr, host: &str, root_pem: &str) -> Self {
-        let root = Certificate::from_pem(root_pem.as_bytes()).expect("a certificate");
-        let client = client_builder([root]).resolve(host, address).build().expect("a client");
-        Self { client, uses_tls: true, ..Self::new(address, &format!("https://{host}")) }
     }
 
     /// Returns a browser that calls a router directly, without a connection.
@@ -98,8 +88,7 @@ impl Browser {
     /// Creates a request with the cookies and the right `Host`, to be sent by [`send`](Self::send).
     pub fn request(&self, method: Method, path: &str) -> RequestBuilder {
         let host = self.origin.split_once("://").map_or("", |(_, host)| host);
-        let base = if self.uses_tls { self.origin.clone() } else { format!("http://{}", self.address) };
-        let request = self.client.request(method, format!("{base}{path}")).header(HOST, host);
+        let request = self.client.request(method, format!("http://{}{path}", self.address)).header(HOST, host);
         let cookies: Vec<String> = self.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect();
         if cookies.is_empty() { request } else { request.header("cookie", cookies.join("; ")) }
     }
@@ -231,9 +220,10 @@ impl Browser {
 }
 
 /// Skips the system's CA certificates, which take longer to load than most tests take to run.
-fn client_builder(roots: impl IntoIterator<Item = Certificate>) -> ClientBuilder {
+fn client() -> reqwest::Client {
     postern::platform::prepare_tls();
-    reqwest::Client::builder().tls_certs_only(roots).no_proxy().redirect(reqwest::redirect::Policy::none())
+    let builder = reqwest::Client::builder().tls_certs_only([]).no_proxy();
+    builder.redirect(reqwest::redirect::Policy::none()).build().expect("a client")
 }
 
 /// Calls the router directly, with a loopback peer address.

@@ -1,5 +1,8 @@
 //! The front page, the page about the installation, navigation, `robots.txt` and link previews.
 
+use std::fs;
+use std::path::Path;
+
 use testkit::app::{Backend, TestApp};
 use testkit::browser::TestResponse;
 
@@ -97,6 +100,21 @@ async fn only_the_demo_mentions_sample_company_and_installation() {
         }
     }
     assert_eq!(app.browser().get("/install").await.status, 404);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn commands_on_install_page_are_those_of_the_guides() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let page = app.browser().get("/install").await;
+    let guides = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/getting-started");
+    for (section, count, file) in [("#package", 4, "install.md"), ("#compose", 6, "install-with-compose.md")] {
+        let guide = fs::read_to_string(guides.join(file)).expect("a guide");
+        let commands = page.texts(&format!("{section} .command"));
+        assert_eq!(commands.len(), count, "{section}");
+        for command in commands {
+            assert!(guide.split(['\n', '`']).any(|code| code.trim() == command), "{file} lacks `{command}`");
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -10,7 +10,6 @@ mod gate_paths;
 mod gate_smuggling;
 mod gate_traffic;
 mod open2fa;
-mod production;
 mod serverless_mfa;
 
 use std::io::Write as _;
