@@ -1,4 +1,4 @@
-# Settings as environment variables (docs/configuration.md). After a change, run:
+# Settings as environment variables (docs/reference/configuration.md). After a change, run:
 #   kubectl -n postern rollout restart deployment postern
 apiVersion: v1
 kind: ConfigMap

@@ -1,4 +1,4 @@
-# Prometheus rules for Postern, for a scrape job called "postern" (docs/operations.md#monitor).
+# Prometheus rules for Postern, for a scrape job called "postern" (docs/tasks/monitor-with-prometheus.md).
 # Load them with `rule_files` in prometheus.yml. alerts_test.yaml tests each of them.
 
 groups:
@@ -13,7 +13,7 @@ groups:
           description: >-
             Check `journalctl -u postern` for startup errors. If Postern is running, check
             metrics.address.
-          runbook: docs/operations.md#examine-an-installation
+          runbook: docs/tasks/check-an-installation.md
 
       - alert: PosternMailDown
         expr: postern_mail_up == 0
@@ -24,7 +24,7 @@ groups:
           description: >-
             Nobody can sign in with an email code. Run `postern send-test-email` with your address, which prints the
             reply of the mail server.
-          runbook: docs/incidents.md#no-emails
+          runbook: docs/tasks/fix-email-delivery.md
 
       # Long enough to ignore a Redis failover.
       - alert: PosternStoreFaults
@@ -36,7 +36,7 @@ groups:
           description: >-
             Requests get 503. `/readyz` and `postern doctor` report the cause, such as a full disk or an unreachable
             Redis.
-          runbook: docs/incidents.md#store-unavailable
+          runbook: docs/tasks/recover-from-a-store-outage.md
 
       - alert: PosternStoreSlow
         expr: |-
@@ -47,7 +47,7 @@ groups:
           summary: "p99 store latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}"
           description: >-
             Check for disk contention (`iostat -x 5`) or slow Redis commands (`redis-cli slowlog get`).
-          runbook: docs/incidents.md#store-unavailable
+          runbook: docs/tasks/recover-from-a-store-outage.md#if-the-store-is-slow
 
       # There is no baseline during the first day, so any such traffic counts as above average.
       - alert: PosternManyRefusals
@@ -62,7 +62,7 @@ groups:
           description: >-
             This is over five times the average. A single source network suggests an attack or a faulty client. If the
             source is your proxy, add it to trusted_proxies.
-          runbook: docs/incidents.md#many-failed-attempts
+          runbook: docs/tasks/investigate-failed-attempts.md
 
       - alert: PosternManyWrongAnswers
         expr: |-
@@ -77,7 +77,7 @@ groups:
             This is over five times the average. Failures across many networks or accounts suggest a brute-force attack.
             If TOTP fails for everyone, check for clock skew: run `postern doctor --ntp
             pool.ntp.org`.
-          runbook: docs/incidents.md#many-failed-attempts
+          runbook: docs/tasks/investigate-failed-attempts.md
 
       - alert: PosternStoreEmptied
         expr: postern_store_emptied_timestamp_seconds > 0
@@ -87,7 +87,7 @@ groups:
           description: >-
             Postern is running with an empty store, where users can create accounts. Stop all instances, and restore
             the last backup.
-          runbook: docs/incidents.md#store-unavailable
+          runbook: docs/tasks/recover-from-a-store-outage.md#if-redis-comes-back-empty
 
       # Adjust this if backup.every is more than 24 hours.
       - alert: PosternBackupOld
@@ -100,7 +100,7 @@ groups:
           description: >-
             The backup or its upload to backup.bucket failed. Search the log for "backup". Common causes are a full
             disk and expired credentials.
-          runbook: docs/operations.md#back-up
+          runbook: docs/tasks/back-up.md#check
 
       # Postern renews a 90-day certificate 30 days before expiry. Adjust this for lifetimes under 30 days.
       - alert: PosternCertificateExpires
@@ -111,7 +111,7 @@ groups:
           description: >-
             Renewal failed. Search the log for "certificate". The CA must reach port 443, or port 80 with
             tls.redirect_address. Certificate files must be readable by the service.
-          runbook: docs/incidents.md#expired-certificate
+          runbook: docs/tasks/renew-an-expired-certificate.md
 
       - alert: PosternLogLinesLost
         expr: increase(postern_log_lines_dropped_total[10m]) > 0
@@ -121,7 +121,7 @@ groups:
           description: >-
             The log consumer is too slow. Check the disk and the load of journald or the container runtime, or
             reduce verbosity with the `log` setting.
-          runbook: docs/configuration.md#connections-proxies-and-signals
+          runbook: docs/reference/logs.md#dropped-lines
 
       - alert: PosternDescriptorsUsedUp
         expr: process_open_fds{job="postern"} / process_max_fds{job="postern"} > 0.8
@@ -132,4 +132,4 @@ groups:
           description: >-
             At the limit, Postern cannot accept connections. Raise the service's LimitNOFILE, or lower
             limits.connections.
-          runbook: docs/configuration.md#connections-proxies-and-signals
+          runbook: docs/reference/connection-limits.md#open-connections

@@ -33,7 +33,7 @@ variable "tasks" {
 variable "redis_node_type" {
   type        = string
   default     = "cache.t4g.small"
-  description = "ElastiCache node type; see docs/capacity.md for sizing"
+  description = "ElastiCache node type; see docs/tasks/plan-capacity.md for sizing"
 }
 
 variable "alarm_email" {
@@ -50,5 +50,5 @@ variable "requests_per_address" {
 variable "settings" {
   type        = map(string)
   default     = {}
-  description = "Additional environment variables (docs/configuration.md); do not put secrets here"
+  description = "Additional environment variables (docs/reference/configuration.md); do not put secrets here"
 }

@@ -1,8 +1,8 @@
 //! The configuration, merged from flags, the environment and a TOML file, and validated as a whole.
 //!
 //! To add a setting, add a field to [`Config`] or to one of its sections, or to [`Settings`] if a use case or a page reads
-//! it. The environment variable, the flag, `--help` and the table in `docs/configuration.md` are derived from that
-//! declaration.
+//! it. The environment variable, the flag, `--help` and the table in `docs/reference/configuration.md` are derived
+//! from that declaration.
 
 mod apps;
 mod backup;

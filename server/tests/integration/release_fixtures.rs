@@ -336,7 +336,7 @@ enum Source {
     Store,
     /// An upgraded store, or one that is newer than the backup that has replaced it. Its grants have ended.
     UpgradedStore,
-    /// A backup. What a restore invalidates is in "Effects of a restore" in `docs/operations.md`.
+    /// A backup. What a restore invalidates is in `docs/reference/effects-of-a-restore.md`.
     Backup,
 }
 

@@ -462,7 +462,7 @@ fn documented_settings_table_is_up_to_date() {
     });
     let head = "| In `postern.toml` | Environment | Flag | Default | Description |\n|---|---|---|---|---|";
     let table = format!("\n{head}\n{}\n", rows.collect::<Vec<_>>().join("\n"));
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/configuration.md");
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/configuration.md");
     let document = std::fs::read_to_string(&path).expect("the document exists");
     let section = document.split("<!-- config -->").nth(1).expect("the document has a table");
     if std::env::var_os("UPDATE_DOCS").is_some() {

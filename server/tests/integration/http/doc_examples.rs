@@ -10,8 +10,8 @@ use testkit::process::Process;
 use testkit::smtp::SmtpServer;
 use testkit::terminal::Terminal;
 
-const MAIL: &str = include_str!("../../../../docs/mail.md");
 const API_KEY: &str = include_str!("../../../../docs/tasks/get-an-api-key.md");
+const MAIL: &str = include_str!("../../../../docs/tasks/connect-a-mail-server.md");
 const QUORUM_API: &str = include_str!("../../../../docs/reference/quorum-api.md");
 const QUORUM_COMMANDS: &str = include_str!("../../../../docs/reference/quorum-commands.md");
 const TOTP: &str = include_str!("../../../../docs/tasks/verify-totp-codes.md");
@@ -110,7 +110,10 @@ fn curl_examples_of_api_reference_are_well_formed_requests() {
 async fn mail_example_sends_test_email() {
     let mail = SmtpServer::start().await;
     let settings = format!("export POSTERN_SMTP_URL='{}' POSTERN_MAIL_FROM=mfa@example.org", mail.url());
-    let (bash, _home) = bash(&format!("{settings}\n{}", commands(MAIL, 0)), ([127, 0, 0, 1], 0).into());
+    // Runs `sudo postern-admin …` without an installed service.
+    let sudo = r#"sudo() { postern "${@:2}"; }"#;
+    let script = [settings.as_str(), sudo, commands(MAIL, 0), commands(MAIL, 2)].join("\n");
+    let (bash, _home) = bash(&script, ([127, 0, 0, 1], 0).into());
     let output = bash.wait_with_output().expect("the command finishes");
     let stdout = String::from_utf8_lossy(&output.stdout);
     assert_eq!(stdout, "pass%2Fword%2B\nThe mail server accepted an email to you@example.org.\n");

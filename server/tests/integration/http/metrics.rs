@@ -199,15 +199,25 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
         [include_str!("../../../src/telemetry/metrics.rs"), include_str!("../../../../app/core/src/metrics.rs")]
             .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
-    let operations = include_str!("../../../../docs/operations.md");
-    let rows = operations.lines().filter(|line| line.starts_with("| `p")).filter_map(|row| row.split('|').nth(1));
+    let reference = include_str!("../../../../docs/reference/metrics-and-alerts.md");
+    let rows = reference.lines().filter(|line| line.starts_with("| `p")).filter_map(|row| row.split('|').nth(1));
     let documented: BTreeSet<_> = rows.flat_map(|names| names.split('`')).filter(is_metric).collect();
     assert_eq!(documented, registered);
 
     let texts = [
-        operations,
-        include_str!("../../../../docs/configuration.md"),
-        include_str!("../../../../docs/incidents.md"),
+        reference,
+        include_str!("../../../../docs/concepts/email-delivery.md"),
+        include_str!("../../../../docs/reference/connection-limits.md"),
+        include_str!("../../../../docs/reference/logs.md"),
+        include_str!("../../../../docs/tasks/back-up.md"),
+        include_str!("../../../../docs/tasks/fix-email-delivery.md"),
+        include_str!("../../../../docs/tasks/get-certificates-automatically.md"),
+        include_str!("../../../../docs/tasks/investigate-failed-attempts.md"),
+        include_str!("../../../../docs/tasks/monitor-with-prometheus.md"),
+        include_str!("../../../../docs/tasks/recover-from-a-store-outage.md"),
+        include_str!("../../../../docs/tasks/rotate-the-master-key.md"),
+        include_str!("../../../../docs/tasks/upload-backups-to-a-bucket.md"),
+        include_str!("../../../../docs/tasks/use-your-own-certificate.md"),
         include_str!("../../../../deploy/monitoring/alerts.yaml"),
         include_str!("../../../../deploy/monitoring/dashboard.json"),
     ]
