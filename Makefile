@@ -4,7 +4,8 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants recording
+.PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants
+.PHONY: book recording
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
@@ -56,7 +57,7 @@ test: setup-test format features rust modules playwright ## Installs missing too
 
 test-all: setup-test-slow test test-slow ## Runs test and test-slow, as CI does
 
-test-slow: setup-test-slow build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
+test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, other clients and accessibility; needs micromamba
 	$(call step,licences and sources,.tools/bin/cargo-deny --locked check licenses bans sources)
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,build system tests and benchmarks,$(CARGO) build --locked --workspace --test system --bench requests)
@@ -95,6 +96,8 @@ test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebK
 
 recording: setup-recording build ## Records the walkthrough for the README
 	$(call step,recording,cd end2end; $(DEBUG_BINARY) npm run --silent recording)
+book: setup-book ## Builds the guides as a searchable book in target/book; needs micromamba
+	$(call step,book,.tools/bin/mdbook build docs)
 
 api-fuzz: setup-test-slow build ## Fuzzes the API for longer, with a random seed
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run)

@@ -1,4 +1,5 @@
-//! Checks that relative links in the documentation lead to existing files and headings.
+//! Checks that relative links in the documentation lead to existing files and headings, and that the book has every
+//! page.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -55,6 +56,20 @@ fn relative_links_in_markdown_files_resolve() {
     assert!(links.iter().any(|(_, link)| link.contains(".md#")), "no links were found");
     links.retain(|(file, link)| !resolves(file, link));
     assert!(links.is_empty(), "broken links: {links:#?}");
+}
+
+#[test]
+fn every_page_is_in_the_table_of_contents() {
+    let docs = root().join("docs");
+    let summary = prose(&docs.join("SUMMARY.md"));
+    let mut unlisted = Vec::new();
+    for file in markdown_files(&docs) {
+        let page = file.strip_prefix(&docs).expect("a file in docs").display().to_string();
+        if page != "SUMMARY.md" && !summary.contains(&format!("]({page})")) {
+            unlisted.push(page);
+        }
+    }
+    assert!(unlisted.is_empty(), "add these pages to docs/SUMMARY.md: {unlisted:#?}");
 }
 
 #[test]
