@@ -5,7 +5,7 @@ SHELL := bash
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
 .PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants
-.PHONY: book recording
+.PHONY: book pictures
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
 
@@ -94,10 +94,11 @@ playwright: setup-test build
 test-browsers: setup-test-browsers build ## Runs smoke tests in Firefox and WebKitGTK
 	$(call step,Firefox and WebKitGTK,$(DEBUG_BINARY) end2end/browsers/run)
 
-recording: setup-recording build ## Records the walkthrough for the README
-	$(call step,recording,cd end2end; $(DEBUG_BINARY) npm run --silent recording)
 book: setup-book ## Builds the guides as a searchable book in target/book; needs micromamba
 	$(call step,book,.tools/bin/mdbook build docs)
+
+pictures: setup-pictures build ## Makes the pictures of the README and the guides in docs/images
+	$(call step,pictures,cd end2end; $(DEBUG_BINARY) npm run --silent pictures)
 
 api-fuzz: setup-test-slow build ## Fuzzes the API for longer, with a random seed
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run)

@@ -1,0 +1,65 @@
+// Makes the pictures of the README and the guides from the demo: `make pictures`. Needs GraphicsMagick and pngquant.
+import { execFileSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
+import type { Locator } from "@playwright/test";
+import { SecurityKey } from "../fixtures/security-key.ts";
+import { type Page, expect, test } from "../fixtures/test.ts";
+import { CODE_CLICKS, KEY_CLICKS, clickThrough } from "../pages/walkthrough.ts";
+import { openDemoConsole, openSampleApplication } from "./sample-company-scenarios.ts";
+
+const FOLDER = "../docs/images";
+const FRAME_CENTISECONDS = 200;
+
+test.use({ viewport: { width: 1280, height: 900 }, reducedMotion: "reduce" });
+
+/** Saves the visible part of the page as a PNG with a palette, which is less than half the size. */
+async function savePicture(page: Page, name: string) {
+  await page.mouse.move(0, 0);
+  const screenshot = await page.screenshot();
+  writeFileSync(`${FOLDER}/${name}.png`, execFileSync("pngquant", ["--nofs", "--speed=1", "-"], { input: screenshot }));
+}
+
+/** Opens an entry of one of the console's lists. */
+async function openInConsole(page: Page, list: string, entry: string) {
+  await page.getByRole("navigation").getByRole("link", { name: list }).first().click();
+  await page.getByRole("main").getByRole("link", { name: entry }).first().click();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText(entry);
+}
+
+test("walkthrough is recorded, one frame per click", async ({ visitor }, testInfo) => {
+  const { page, overview } = visitor;
+  const frames: string[] = [];
+
+  /** Captures the page with a ring around the next click. */
+  async function capture(target?: Locator) {
+    await target?.scrollIntoViewIfNeeded();
+    await target?.evaluate(({ style }) => Object.assign(style, { outline: "3px solid #d98200", outlineOffset: "3px" }));
+    const path = testInfo.outputPath(`${frames.length}.png`);
+    await page.mouse.move(0, 0);
+    await page.screenshot({ path });
+    frames.push(path);
+  }
+
+  await page.setViewportSize({ width: 1100, height: 860 });
+  await SecurityKey.plugIn(page);
+  await overview.open();
+  await clickThrough(visitor, [...CODE_CLICKS, ...KEY_CLICKS], capture);
+  await overview.open();
+  await capture();
+  const animation = ["-delay", String(FRAME_CENTISECONDS), "-loop", "0", ...frames];
+  execFileSync("gm", ["convert", ...animation, "+dither", "-colors", "64", `${FOLDER}/walkthrough.gif`]);
+});
+
+test("sample company is captured", async ({ visitor }) => {
+  const { page } = visitor;
+  await openDemoConsole(visitor);
+  await savePicture(page, "admin-overview");
+  await openInConsole(page, "People", "Carmen Ruiz");
+  await savePicture(page, "admin-account");
+  await openInConsole(page, "Applications", "Reports");
+  await savePicture(page, "admin-application");
+
+  await page.context().clearCookies();
+  await openSampleApplication(visitor, "payroll");
+  await savePicture(page, "sign-in");
+});
