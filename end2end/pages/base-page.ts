@@ -34,6 +34,8 @@ export class BasePage {
    * cases the button is pressed.
    */
   protected async submitCode(field: Locator, code: string, button: string | RegExp = "Confirm") {
+    // Until the page's scripts have run, a form that will submit itself looks like one that will not.
+    await this.page.waitForLoadState();
     const digits = code.replace(/[\s-]/gu, "");
     const automatic = this.page.locator(`form:has([data-submit-at]:not([hidden])) [data-digits="${digits.length}"]`);
     if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
