@@ -21,6 +21,8 @@ mod refusal;
 pub mod samples;
 mod settings;
 
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
 use http::StatusCode;
 use http::request::Parts;
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
@@ -160,7 +162,17 @@ async fn authorize() -> Result<AdminService> {
 ///
 /// A page with a form calls [`AdminService::require`] first, so that a step-up comes before the form is filled in, and
 /// returns to the same URL.
-async fn load<F: Future<Output = Result<Reply>>>(page: Page, load: impl FnOnce(AdminService, Frame) -> F) -> UiResult {
+fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
+    page: Page,
+    load: impl FnOnce(AdminService, Frame) -> F + Send + 'a,
+) -> BoxFuture<'a, UiResult> {
+    load_with(page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
+}
+
+/// The part of a page that differs. It is boxed, so that the binary has the rest once rather than for each page.
+type Loader<'a> = Box<dyn FnOnce(AdminService, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
+
+async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
     let request = request()?;
     let site = site();
     let reply = async {
