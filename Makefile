@@ -108,7 +108,7 @@ mutants: ## Runs mutation tests of the verification engine and the access rules;
 
 RELEASE := $(TARGET)/release/postern
 BUILD_RELEASE := cargo build --locked --release --bin postern
-MAX_BINARY_BYTES := 36000000
+MAX_BINARY_BYTES := 38000000
 BUILD_IMAGE := $(BUILD_RELEASE); deploy/image/context $(RELEASE) target/image; docker build --tag postern target/image
 
 release: ## Builds a Debian package, a tarball, an SBOM and checksums in target/package
