@@ -26,6 +26,8 @@ pub enum AccountAction {
     ApproveKey,
     /// Changing or releasing an email address.
     ChangeAddress,
+    /// Changing the address to the one that the directory proposes.
+    ConfirmProposedAddress,
     /// Deleting the account.
     Delete,
     /// Creating an app password with the given maximum access level.
@@ -99,7 +101,10 @@ fn needed_strength(action: AccountAction, user: &User) -> FactorStrength {
         AccountAction::AddFactor | AccountAction::Manage => None,
         AccountAction::RemoveFactor(id) => user.any_factor(id).map(strength).max(review_strength(id)),
         AccountAction::KeepFactor(id) => review_strength(id),
-        AccountAction::ApproveKey | AccountAction::ChangeAddress | AccountAction::Delete => Some(required),
+        AccountAction::ApproveKey
+        | AccountAction::ChangeAddress
+        | AccountAction::ConfirmProposedAddress
+        | AccountAction::Delete => Some(required),
         AccountAction::CreateAppPassword(level) => Some(FactorStrength::for_level(level)),
     };
     needed.unwrap_or_default().max(required.min(FactorStrength::Code))
@@ -312,9 +317,23 @@ pub fn revoke_device(user: &mut User, device: DeviceHandle) {
 /// Disables an account: revokes all access, its recovery link, its invitation and what it has issued. Its factors,
 /// groups and history are kept.
 pub fn disable(user: &mut User, now: Timestamp) {
-    revoke_access(user, None);
+    revoke_on_disabling(user, now);
     if let Some(account) = &mut user.account {
         account.disabled_at.get_or_insert(now);
+    }
+}
+
+/// Like [`disable`] for an account that follows the directory, with a mark that only the directory lifts.
+pub fn disable_by_directory(user: &mut User, now: Timestamp) {
+    revoke_on_disabling(user, now);
+    if let Some(link) = user.account.as_mut().and_then(|account| account.directory.as_mut()) {
+        link.disabled_at.get_or_insert(now);
+    }
+}
+
+fn revoke_on_disabling(user: &mut User, now: Timestamp) {
+    revoke_access(user, None);
+    if let Some(account) = &mut user.account {
         account.recovery_link = None;
         account.changes.withdraw_all(now);
         if let Some(invitation) = &mut account.invitation {

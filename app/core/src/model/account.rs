@@ -6,8 +6,9 @@ use serde::{Deserialize, Serialize};
 use serde_bytes::ByteBuf;
 
 use super::{
-    AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, EmailAddress, FactorId, FactorRecord,
-    FactorState, FactorStrength, GroupId, Issuer, Language, RoleGrant, Timestamp, TrustedBrowsers, UserName, secret,
+    AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress, FactorId,
+    FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RoleGrant, SourceEntry, Timestamp,
+    TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -39,8 +40,11 @@ pub struct Account {
     /// Set until the first sign-in of somebody who was invited.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub invitation: Option<PendingInvitation>,
-    /// When an operator disabled the account.
+    /// When an operator disabled the account. See also [`Self::disabled_since`].
     pub disabled_at: Option<Timestamp>,
+    /// Set if the account follows an entry of the directory.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub directory: Option<Box<DirectoryLink>>,
     /// The administrative role.
     pub role: Option<RoleGrant>,
     /// The hardware tokens that an operator assigned to the account.
@@ -85,7 +89,7 @@ pub struct Account {
     pub signed_out_devices: Vec<DeviceHandle>,
     /// Sequence numbers for account changes and "This wasn't me" reports.
     pub changes: ChangeHistory,
-    /// The groups that operators have put the account into, sorted. Some may have been deleted since.
+    /// The groups that operators or the directory have put the account into, sorted. Some may have been deleted since.
     pub groups: Vec<GroupId>,
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
@@ -99,6 +103,7 @@ pub struct Account {
 
 /// An invitation that was not accepted yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts, and stored by name")]
 pub struct PendingInvitation {
     /// When the invitation expires.
     pub expires_at: Timestamp,
@@ -116,12 +121,29 @@ pub struct PendingInvitation {
     /// Whether the mail server has rejected that email.
     #[serde(default)]
     pub is_rejected: bool,
+    /// Whether it is that of a joiner from the directory, and has never been sent.
+    #[serde(default)]
+    pub is_unsent: bool,
 }
 
 impl PendingInvitation {
-    /// Returns whether the invitation has neither expired nor been revoked. Its issuers must be checked too.
+    /// Returns the invitation of a joiner from the directory. It admits nobody until it is sent.
+    pub const fn unsent(now: Timestamp) -> Self {
+        Self {
+            expires_at: now,
+            is_revoked: false,
+            is_from_administrator: true,
+            issuer: None,
+            resent_by: None,
+            link_nonce: None,
+            is_rejected: false,
+            is_unsent: true,
+        }
+    }
+
+    /// Returns whether the invitation was sent, and has neither expired nor been revoked. Its issuers must be checked too.
     pub fn is_open(&self, now: Timestamp) -> bool {
-        !self.is_revoked && now < self.expires_at
+        !self.is_unsent && !self.is_revoked && now < self.expires_at
     }
 }
 
@@ -178,6 +200,7 @@ impl Account {
             display_name: None,
             invitation: None,
             disabled_at: None,
+            directory: None,
             role: None,
             hardware_tokens: Vec::new(),
             address_history: Vec::new(),
@@ -212,7 +235,45 @@ impl Account {
 
     /// Returns whether the account is exempt from expiry when it is unused.
     pub const fn is_permanent(&self) -> bool {
-        self.disabled_at.is_some() || self.role.is_some()
+        self.disabled_at.is_some() || self.role.is_some() || self.directory.is_some()
+    }
+
+    /// Returns when an operator or the directory disabled the account, whichever was first.
+    pub fn disabled_since(&self) -> Option<Timestamp> {
+        self.disabled_at.into_iter().chain(self.disabled_by_directory_at()).min()
+    }
+
+    /// Returns when the directory disabled the account.
+    pub fn disabled_by_directory_at(&self) -> Option<Timestamp> {
+        self.directory.as_ref()?.disabled_at
+    }
+
+    /// Returns the entry of the directory that the account follows.
+    pub fn source_entry(&self) -> Option<&SourceEntry> {
+        self.directory.as_ref().map(|link| &link.entry)
+    }
+
+    /// Returns whether the directory sets the display name, so that nobody else can.
+    pub fn has_name_from_directory(&self) -> bool {
+        self.source_entry().is_some_and(|entry| entry.display_name.is_some())
+    }
+
+    /// Returns whether the directory gives this group, so that no operator can take it away.
+    pub fn has_group_from_directory(&self, group: GroupId) -> bool {
+        self.source_entry().is_some_and(|entry| entry.groups.contains(&group))
+    }
+
+    /// Replaces the groups that operators have given. Those from the directory stay.
+    pub fn replace_operator_groups(&mut self, groups: &[GroupId]) {
+        let from_directory = self.source_entry().into_iter().flat_map(|entry| &entry.groups);
+        self.groups = from_directory.chain(groups).copied().collect();
+        self.groups.sort();
+        self.groups.dedup();
+    }
+
+    /// Returns whether the account is a joiner from the directory who has never been sent an invitation.
+    pub fn has_unsent_invitation(&self) -> bool {
+        self.invitation.is_some_and(|invitation| !invitation.is_revoked && invitation.is_unsent)
     }
 
     /// Returns the addresses that the account had before, oldest first.
@@ -359,6 +420,11 @@ mod tests {
         }
         let history = account.address_history();
         assert_eq!((history.len(), history[0].local(), history[15].local()), (16, "ada0", "ada99"));
+    }
+
+    #[test]
+    fn unsent_invitation_admits_nobody_even_if_the_clock_is_set_back() {
+        assert!(!PendingInvitation::unsent(Timestamp::from_secs(60)).is_open(Timestamp::from_secs(0)));
     }
 
     fn device(number: u8) -> DeviceId {

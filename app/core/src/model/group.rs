@@ -11,6 +11,9 @@ use super::id::GroupId;
 /// The maximum length of a name, in characters.
 const MAX_CHARS: usize = 32;
 
+/// The maximum number of groups of one account. Forward auth sends them all in one header.
+pub const MAX_MEMBERSHIPS: usize = 32;
+
 /// A group. Accounts and stored applications refer to its id, so that it can be renamed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Group {

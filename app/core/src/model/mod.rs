@@ -12,6 +12,7 @@ mod client;
 mod client_options;
 mod code;
 mod context;
+mod directory;
 mod email;
 mod event;
 mod factor;
@@ -42,10 +43,11 @@ pub use client::{
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
 pub use context::{Browser, BrowserName, IdRotation, Network, PendingSignIn, Session, SessionContext, SessionKind};
+pub use directory::{DirectoryLink, EntryStatus, SourceEntry};
 pub use email::{Email, EmailKind};
 pub use event::{ActivityCategory, Event, EventKind, EventSource, summarize};
 pub use factor::{FactorKind, FactorRecord, FactorState, FactorStrength, Provenance};
-pub use group::{Group, GroupName, InvalidGroup};
+pub use group::{Group, GroupName, InvalidGroup, MAX_MEMBERSHIPS};
 pub use id::{
     AppPasswordId, ClientId, DeviceHandle, DeviceId, DrillId, FactorId, GrantId, GroupId, IdError, QuorumId,
     SessionHandle, UserId,

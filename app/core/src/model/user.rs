@@ -122,9 +122,9 @@ impl User {
         self.account.as_ref().map(|account| account.sign_in_epoch)
     }
 
-    /// Returns whether an operator has disabled the account.
+    /// Returns whether an operator or the directory has disabled the account.
     pub fn is_disabled(&self) -> bool {
-        self.account.as_ref().is_some_and(|account| account.disabled_at.is_some())
+        self.account.as_ref().is_some_and(|account| account.disabled_since().is_some())
     }
 
     /// Returns the invitation of an account that has never signed in.

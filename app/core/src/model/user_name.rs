@@ -27,10 +27,15 @@ pub struct InvalidUserName;
 impl UserName {
     /// Derives a name from the local part of an address, without its subaddress. `suffix` tells equal names apart.
     pub fn derive(address: &EmailAddress, suffix: Option<u32>) -> Self {
-        let local = address.local().split('+').next().unwrap_or_default().to_ascii_lowercase();
-        let words: Vec<_> = local.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
+        Self::derive_from(address.local().split('+').next().unwrap_or_default(), suffix)
+    }
+
+    /// Returns the valid name that is closest to any text. `suffix` tells equal names apart.
+    pub fn derive_from(text: &str, suffix: Option<u32>) -> Self {
+        let text = text.to_ascii_lowercase();
+        let words: Vec<_> = text.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty()).collect();
         let suffix = suffix.map(|suffix| suffix.to_string()).unwrap_or_default();
-        let mut name = local.parse::<Self>().map_or_else(|_| words.join("."), String::from);
+        let mut name = text.parse::<Self>().map_or_else(|_| words.join("."), String::from);
         name.truncate(MAX_CHARS - suffix.len());
         let name = name.trim_end_matches(is_separator);
         Self(format!("{}{suffix}", if name.is_empty() || PRIVILEGED.contains(&name) { "user" } else { name }))
