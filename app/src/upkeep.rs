@@ -146,9 +146,9 @@ impl Upkeep {
         })
     }
 
-    /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled or have
-    /// a role. Time before the first call with that setting does not count, so that switching it on deletes nobody at once.
-    /// A failure for one account is only logged.
+    /// Deletes the accounts that nobody has used for `unused_days`, except those that are invited, are disabled, have a
+    /// role or follow the directory. Time before the first call with that setting does not count, so that switching it on
+    /// deletes nobody at once. A failure for one account is only logged.
     ///
     /// # Errors
     /// Fails if the store is unavailable.

@@ -72,7 +72,7 @@ impl Users {
         }
     }
 
-    /// Revokes an account's invitation, with the groups and the user name that it gave.
+    /// Revokes an account's invitation, with the groups and the user name that it gave. What is from the directory stays.
     pub(crate) async fn revoke_invitation(
         &self,
         tx: &mut Transaction<'_>,
@@ -84,8 +84,10 @@ impl Users {
         invitation.is_from_administrator = false;
         invitation.issuer = None;
         invitation.resent_by = None;
-        account.groups.clear();
-        account.user_name = user_names::generate(&self.backend, tx, edit.id, &address, false).await?;
+        account.replace_operator_groups(&[]);
+        if account.directory.is_none() {
+            account.user_name = user_names::generate(&self.backend, tx, edit.id, &address, false).await?;
+        }
         Ok(())
     }
 

@@ -9,7 +9,9 @@ use crate::email::AccountChange;
 use postern_core::assurance;
 use postern_core::engine::Result;
 use postern_core::factor::email_code;
-use postern_core::model::{ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId};
+use postern_core::model::{
+    Account, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
+};
 
 /// A copy of a user record to change, and to pass to [`Users::save`](super::Users::save).
 pub(crate) struct UserEdit<'a> {
@@ -51,7 +53,7 @@ impl Derived {
             is_administrator: user.is_administrator(),
             has_grants,
             proofs: proofs.collect(),
-            disabled_at: account.and_then(|account| account.disabled_at),
+            disabled_at: account.and_then(Account::disabled_since),
             last_report: account.and_then(|account| account.changes.last_report()),
             has_role: user.role().is_some(),
             last_withdrawal: account.and_then(|account| account.changes.last_withdrawal()),

@@ -49,6 +49,7 @@ pub(crate) use last_email::stage_queued_email;
 pub(crate) use people::{AccountFilter, PeoplePage};
 pub use people::{AccountOrder, AccountSort, AccountStatus, Coverage, People, StatusCounts};
 pub(crate) use rebuild::last_written;
+pub(crate) use records::has_unverified_address;
 pub use repository::UserRepository;
 pub(crate) use repository::{FoundAccount, is_upheld};
 pub use service::Users;

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId};
-use postern_core::port::{Key, Revision};
+use postern_core::port::{Key, Revision, StoreError};
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::records::{PeopleCursor, PersonRow, Standing};
@@ -372,9 +372,19 @@ impl People {
         self.select(|row| row.invited_by.contains(&inviter)).await
     }
 
-    /// Returns at least those active accounts without a role that have not signed in since `time`.
+    /// Returns at least those active accounts that can expire and have not signed in since `time`.
     pub(crate) async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
-        self.select(|row| row.last_sign_in <= time && !row.has_role && AccountStatus::Active.applies_to(row)).await
+        let can_expire =
+            |row: &PersonRow| !row.has_role && row.entry.is_none() && AccountStatus::Active.applies_to(row);
+        self.select(|row| row.last_sign_in <= time && can_expire(row)).await
+    }
+
+    /// Fails while the rows are being rebuilt after a restore, because some may be missing.
+    pub(crate) async fn check_complete(&self) -> Result<(), InternalError> {
+        match self.backend.store.load(&tables::rebuild_marker(), self.backend.now()).await? {
+            Some(_) => Err(StoreError("the list of people is being rebuilt".to_owned()).into()),
+            None => Ok(()),
+        }
     }
 
     /// Calls `inspect` with the row of each account.

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_core::assurance;
-use postern_core::factor::email_code::address_of;
+use postern_core::factor::email_code::{self, address_of};
 use postern_core::factor::has_second_factor;
 use postern_core::model::{
-    ChangeNumber, DeviceHandle, EmailAddress, EmailKind, FactorId, FactorStrength, GrantId, GroupId, RecoveryLink,
-    SessionHandle, Timestamp, User, UserId,
+    ChangeNumber, DeviceHandle, EmailAddress, EmailKind, FactorId, FactorRecord, FactorStrength, GrantId, GroupId,
+    RecoveryLink, SessionHandle, SourceEntry, Timestamp, User, UserId,
 };
 use postern_core::rules::limits;
 use serde::{Deserialize, Serialize};
@@ -44,6 +44,7 @@ pub(crate) enum Standing {
 
 /// What an account is searched, filtered and sorted by. Texts are in lower case.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts to filter by")]
 pub(crate) struct PersonRow {
     pub display_name: Option<String>,
     pub user_name: String,
@@ -63,6 +64,12 @@ pub(crate) struct PersonRow {
     pub created_at: Timestamp,
     /// The start of the day (UTC) of the last sign-in, so that further sign-ins leave the row as it is.
     pub last_sign_in: Timestamp,
+    /// See [`has_unverified_address`].
+    #[serde(default)]
+    pub has_unverified_address: bool,
+    /// The entry of the directory that the account follows. Its texts keep their case.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub entry: Option<Box<SourceEntry>>,
 }
 
 impl PersonRow {
@@ -91,8 +98,16 @@ impl PersonRow {
                 .collect(),
             created_at: account.created_at,
             last_sign_in: Timestamp::from_millis(last_sign_in - last_sign_in.rem_euclid(MILLIS_PER_DAY)),
+            has_unverified_address: has_unverified_address(user),
+            entry: account.source_entry().cloned().map(Box::new),
         })
     }
+}
+
+/// Returns whether somebody uses the account who has not shown that they can read its mailbox. Nobody uses an invited one.
+pub(crate) fn has_unverified_address(user: &User) -> bool {
+    let is_unverified = |factor: &FactorRecord| factor.kind == email_code::KIND && factor.last_used_at.is_none();
+    !user.is_invited() && user.factors.iter().any(is_unverified)
 }
 
 fn standing(user: &User) -> Standing {

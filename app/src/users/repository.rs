@@ -1,5 +1,6 @@
 //! Read access to visitors and accounts.
 
+use std::collections::HashSet;
 use std::sync::Arc;
 
 use super::cache::RecordCache;
@@ -15,6 +16,9 @@ use postern_core::port::{LoadedRecord, Revision};
 
 /// The id that is loaded when a lookup finds none, so that its duration does not reveal who has an account.
 const DUMMY_ID: [u8; 16] = [0; 16];
+
+/// How many addresses are looked up in one call to the store.
+const ADDRESS_BATCH: usize = 500;
 
 /// An account and its id.
 pub(crate) struct FoundAccount {
@@ -119,6 +123,17 @@ impl UserRepository {
     pub(crate) async fn is_reserved(&self, address: &EmailAddress) -> Result<bool, InternalError> {
         let key = tables::address(&self.backend.lookup, &address.normalized());
         Ok(self.backend.records.load(&key, self.backend.now()).await?.is_some_and(|(entry, _)| entry.is_reserved))
+    }
+
+    /// Returns those of these normalised addresses that an account has, can restore or reserves.
+    pub(crate) async fn in_use(&self, addresses: &[String]) -> Result<HashSet<String>, InternalError> {
+        let mut in_use = HashSet::new();
+        for batch in addresses.chunks(ADDRESS_BATCH) {
+            let keys: Vec<_> = batch.iter().map(|it| tables::address(&self.backend.lookup, it).untyped()).collect();
+            let entries = self.backend.store.load_each(&keys, self.backend.now()).await?;
+            in_use.extend(batch.iter().zip(entries).filter(|(_, entry)| entry.is_some()).map(|(it, _)| it.clone()));
+        }
+        Ok(in_use)
     }
 
     /// Returns whether an address belongs to an account, or is reserved for one.

@@ -335,11 +335,15 @@ impl Users {
         assurance::authorize(action, user, context.session.handle, now)
     }
 
-    /// Returns whether the portal does not let the owner do this. A role must be revoked before its account is deleted.
+    /// Returns whether the portal does not let the owner do this. An account cannot be deleted while it has a role or
+    /// follows the directory.
     pub(crate) fn is_reserved_for_operators(&self, action: AccountAction, user: &User) -> bool {
         match action {
             AccountAction::ChangeAddress => !self.backend.settings.allow_address_change,
-            AccountAction::Delete => !self.backend.settings.allow_deletion || user.role().is_some(),
+            AccountAction::Delete => {
+                let is_synced = user.account.as_ref().is_some_and(|account| account.directory.is_some());
+                !self.backend.settings.allow_deletion || user.role().is_some() || is_synced
+            }
             _ => false,
         }
     }

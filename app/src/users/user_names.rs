@@ -31,8 +31,29 @@ pub(crate) async fn generate(
     is_invited_by_administrator: bool,
 ) -> Result<UserName, InternalError> {
     let is_vouched_for = is_invited_by_administrator || is_at_own_domain(backend, address);
+    let name = |suffix| if is_vouched_for { UserName::derive(address, suffix) } else { random(backend) };
+    first_available(backend, tx, id, name).await
+}
+
+/// Returns an available name that is derived from the one in a directory, or a random one if it has none.
+pub(crate) async fn generate_from(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    wanted: Option<&str>,
+) -> Result<UserName, InternalError> {
+    let name = |suffix| wanted.map_or_else(|| random(backend), |wanted| UserName::derive_from(wanted, suffix));
+    first_available(backend, tx, id, name).await
+}
+
+async fn first_available(
+    backend: &Backend,
+    tx: &mut Transaction<'_>,
+    id: UserId,
+    name_with_suffix: impl Fn(Option<u32>) -> UserName,
+) -> Result<UserName, InternalError> {
     for attempt in 1..MAX_WRITE_ATTEMPTS {
-        let name = if is_vouched_for { derive(backend, address, attempt) } else { random(backend) };
+        let name = name_with_suffix(suffix(backend, attempt));
         if is_available(backend, tx, &name, id).await? {
             return Ok(name);
         }
@@ -51,15 +72,14 @@ pub(super) fn random(backend: &Backend) -> UserName {
     UserName::random(bytes)
 }
 
-/// Derives a name from an address. From the second `attempt` on, it ends in a number.
-fn derive(backend: &Backend, address: &EmailAddress, attempt: u32) -> UserName {
-    let suffix = match attempt {
+/// From the second `attempt` on, a name ends in a number.
+fn suffix(backend: &Backend, attempt: u32) -> Option<u32> {
+    match attempt {
         1 => None,
         ..=MAX_COUNTED_SUFFIX => Some(attempt),
         _ => {
             let [a, b, c, d, ..]: [u8; 16] = backend.entropy.id();
             Some(u32::from_be_bytes([a, b, c, d]) % 1_000_000)
         }
-    };
-    UserName::derive(address, suffix)
+    }
 }

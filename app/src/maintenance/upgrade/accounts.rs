@@ -215,6 +215,7 @@ impl Accounts {
                 resent_by: None,
                 link_nonce: None,
                 is_rejected: false,
+                is_unsent: false,
             });
             let email = address_factor(&invitee.address, output.entropy.id(), output.as_of);
             let factors = vec![FactorRecord { last_used_at: None, ..email }];
