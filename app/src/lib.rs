@@ -31,6 +31,7 @@
 //! | [`vault`] | authenticator entries that people encrypt in their browser |
 //! | [`quorum`] | a TOTP secret that is shared among custodians |
 //! | [`hardware_tokens`] | the inventory of hardware tokens, their key files and their confirmation |
+//! | [`directory`] | what a directory says about people, and the plan that brings their accounts in line |
 //! | [`account`] | account self-service |
 //! | [`upkeep`] | background work on accounts: follow-ups, summarised failures, unused accounts |
 //! | [`admin`] | operator use cases, roles, the admin console and the admin API |
@@ -56,6 +57,7 @@ pub mod audit;
 pub mod backend;
 pub mod branding;
 pub mod clients;
+pub mod directory;
 pub mod email;
 pub mod factors;
 pub mod gate;

@@ -1,0 +1,90 @@
+//! Why a directory could not be read.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use super::text::printable;
+
+/// The maximum length of a detail, in characters.
+const MAX_DETAIL_CHARS: usize = 300;
+
+/// Why a directory could not be read.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[schema(as = DirectoryReadError)]
+pub struct ReadError {
+    pub kind: ReadErrorKind,
+    /// What the server or the operating system has said, or the value that was not found. May be empty.
+    pub detail: String,
+}
+
+/// The kinds of [`ReadError`], by what helps against them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schema(as = DirectoryReadErrorKind)]
+pub enum ReadErrorKind {
+    /// No connection could be made.
+    Unreachable,
+    /// The TLS handshake has failed, usually because of the certificate.
+    Tls,
+    /// The server accepts no password without TLS.
+    TlsRequired,
+    /// The server has refused the bind.
+    Credentials,
+    /// The base of the search does not exist, or is hidden.
+    BaseNotFound,
+    /// A mapped group does not exist, is hidden, or is not a group.
+    GroupNotFound,
+    /// `Domain Users` is mapped.
+    PrimaryGroup,
+    /// An entry does not say whether it is disabled.
+    StateUnreadable,
+    /// The server has cut the result off.
+    SizeLimit,
+    /// There are more entries than Postern reads.
+    TooManyEntries,
+    /// The server has fallen silent, or the read has taken too long.
+    Timeout,
+    /// The connection has ended before the result.
+    Disconnected,
+    /// An answer could not be parsed.
+    MalformedAnswer,
+    /// The server has refused a request for another reason.
+    Refused,
+}
+
+impl ReadError {
+    /// Shortens `detail`, and replaces its control characters.
+    pub fn new(kind: ReadErrorKind, detail: &str) -> Self {
+        Self { kind, detail: printable(detail, MAX_DETAIL_CHARS) }
+    }
+
+    /// Returns what has happened and which setting helps, in the current language.
+    pub fn message(&self) -> String {
+        let message = self.kind.message();
+        if self.detail.is_empty() {
+            return message;
+        }
+        t!("directory-read-with-detail", message = message, detail = self.detail.as_str())
+    }
+}
+
+impl ReadErrorKind {
+    fn message(self) -> String {
+        match self {
+            Self::Unreachable => t!("directory-read-unreachable"),
+            Self::Tls => t!("directory-read-tls"),
+            Self::TlsRequired => t!("directory-read-tls-required"),
+            Self::Credentials => t!("directory-read-credentials"),
+            Self::BaseNotFound => t!("directory-read-base-not-found"),
+            Self::GroupNotFound => t!("directory-read-group-not-found"),
+            Self::PrimaryGroup => t!("directory-read-primary-group"),
+            Self::StateUnreadable => t!("directory-read-state-unreadable"),
+            Self::SizeLimit => t!("directory-read-size-limit"),
+            Self::TooManyEntries => t!("directory-read-too-many-entries"),
+            Self::Timeout => t!("directory-read-timeout"),
+            Self::Disconnected => t!("directory-read-disconnected"),
+            Self::MalformedAnswer => t!("directory-read-malformed-answer"),
+            Self::Refused => t!("directory-read-refused"),
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! What a directory delivers, whatever its protocol. The server implements [`DirectoryReader`] for LDAP.
+
+use postern_core::model::{GroupName, Language, Timestamp};
+
+use super::read_error::ReadError;
+
+/// Reads the people of a directory. It never writes, and checks no password of theirs.
+#[async_trait::async_trait]
+pub trait DirectoryReader: Send + Sync {
+    /// Returns all people, including disabled ones.
+    ///
+    /// # Errors
+    /// Fails unless the result is complete, because whoever is missing from it counts as a leaver. It ends within a
+    /// deadline, and does not panic.
+    async fn read(&self) -> Result<Vec<Entry>, ReadError>;
+}
+
+/// A person as the directory has sent them. Nothing is validated, and people may be able to edit their own entry.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Entry {
+    /// An id that survives renaming and is never reused, such as `entryUUID`.
+    pub id: Option<String>,
+    /// The distinguished name, by which an operator finds the entry.
+    pub dn: String,
+    pub user_name: Option<String>,
+    pub display_name: Option<String>,
+    /// The email addresses, the preferred one first.
+    pub addresses: Vec<String>,
+    /// From `preferredLanguage`. Only a joiner gets it, for the invitation.
+    pub language: Option<Language>,
+    pub is_disabled: bool,
+    /// From when the person counts as disabled.
+    pub expires_at: Option<Timestamp>,
+    /// Postern's names for the mapped groups that the person is in, directly or through nested groups.
+    pub groups: Vec<GroupName>,
+}
+
+impl Entry {
+    pub(super) fn is_enabled(&self, now: Timestamp) -> bool {
+        !self.is_disabled && self.expires_at.is_none_or(|expires_at| now < expires_at)
+    }
+}
