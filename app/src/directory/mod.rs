@@ -6,15 +6,29 @@
 //! | `reader`, `read_error` | what a directory delivers, whatever its protocol |
 //! | `plan` | a pure function from entries and accounts to changes |
 //! | `report`, `runs` | what operators see of a plan, and of the last runs |
+//! | `link` | what is shown of the entry that an account follows |
+//! | `service`, `connection` | connecting a directory, beginning runs, and their status |
+//! | `active_run` | a run in progress, and the lease that admits one at a time |
+//! | `records`, `tables` | what is stored, and under which keys |
 //! | `text` | makes text from a directory safe to print |
 
+mod active_run;
+mod connection;
+mod link;
 pub(crate) mod plan;
 mod read_error;
 mod reader;
+mod records;
 mod report;
 mod runs;
+mod service;
+mod tables;
 mod text;
 
+pub(crate) use active_run::ActiveRun;
+pub use connection::{DirectorySettings, GroupMapping};
+pub(crate) use link::proposed_address;
+pub use link::{LinkStatus, LinkView};
 pub use read_error::{ReadError, ReadErrorKind};
 pub use reader::{DirectoryReader, Entry};
 pub use report::{
@@ -22,3 +36,4 @@ pub use report::{
     PlannedChange, Proposal, Report,
 };
 pub use runs::{DirectoryStatus, Failure, Health, Outcome, Progress, ReadSummary, Run, RunKind};
+pub use service::DirectorySync;

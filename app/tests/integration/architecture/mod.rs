@@ -104,7 +104,13 @@ fn libraries_do_no_io_and_read_no_clock() {
             let code = code(&read(&library.join(&file)));
             for name in IO_NAMES {
                 // These pace background work or polling with timers. No rule depends on them.
-                let with_timers = ["quorum/pages/events.rs", "ui/submission.rs", "vault/maintenance.rs"];
+                let with_timers = [
+                    "admin/directory/run/background.rs",
+                    "directory/active_run.rs",
+                    "quorum/pages/events.rs",
+                    "ui/submission.rs",
+                    "vault/maintenance.rs",
+                ];
                 let has_timer = with_timers.iter().any(|name| file.ends_with(name));
                 let is_allowed = name == "tokio::time" && has_timer;
                 assert!(is_allowed || !code.contains(name), "{} uses {name} instead of a port", file.display());

@@ -6,8 +6,8 @@ use super::{files, is_identifier_char, read, repository, sources};
 const WORDS: [(&str, &str); 3] = [("holder", "user"), ("grade", "factor strength"), ("flaw", "error")];
 
 /// Ordinary English words that are not used as identifiers.
-const IDENTIFIERS: [(&str, &str); 4] =
-    [("Visit", "SessionContext"), ("VisitState", "SessionState"), ("Directory", "People"), ("lasts", "lifetime")];
+const IDENTIFIERS: [(&str, &str); 3] =
+    [("Visit", "SessionContext"), ("VisitState", "SessionState"), ("lasts", "lifetime")];
 
 /// File names and stored names.
 const NAMES: [(&str, &str); 5] = [
@@ -18,13 +18,12 @@ const NAMES: [(&str, &str); 5] = [
     ("\"waits\"", "\"backoff\""),
 ];
 
-/// Text that is allowed in the files whose path begins as given: a directive of Apache, and a route and a member of the
+/// Text that is allowed in the files whose path begins as given: a route and a member of the
 /// admin API, which clients depend on, and the stores and emailed links of version 0.1.0.
-const ALLOWED: [(&str, &str); 7] = [
+const ALLOWED: [(&str, &str); 6] = [
     ("app/src/maintenance/version.rs", "slots(\"holder\""),
     ("app/src/email/report_ticket.rs", "rename = \"holder\""),
     ("app/src/email/tables.rs", "\"letters\", \"this-was-not-me\""),
-    ("end2end/tests/oidc-clients.spec.ts", "Directory"),
     ("", "{serial}/holder"),
     ("app/src/admin/", "rename = \"holder\""),
     ("server/tests/", "[\"holder\"]"),
@@ -100,7 +99,7 @@ fn scanner_tells_old_names_from_ordinary_english() {
         "const MIN_GRADE: u8 = 1;",
         "import './flaw.js';",
         "fn load(context: &Visit)",
-        "/// See [`Directory`].",
+        "/// See [`VisitState`].",
         "ticket.lasts",
         "Key::new(slot, \"waits\")",
         "style/ways.css",
