@@ -8,6 +8,7 @@ use crate::applications::{Monitor, Registry};
 use crate::audit::{ActorKind, AuditLog};
 use crate::backend::{Adapters, Backend, Settings};
 use crate::clients::Clients;
+use crate::directory::DirectorySync;
 use crate::email::EmailQueue;
 use crate::factors::email::EmailCodes;
 use crate::factors::hotp::HotpService;
@@ -61,6 +62,8 @@ pub struct Services {
     pub gate: Gate,
     pub oidc: Provider,
     pub hardware_tokens: HardwareTokens,
+    /// Is off until the server [connects](DirectorySync::connect) a directory.
+    pub directory: DirectorySync,
 }
 
 impl Services {
@@ -143,11 +146,14 @@ impl Services {
             clients: clients.clone(),
             deletion: deletion.clone(),
             upkeep: upkeep.clone(),
+            directory: DirectorySync::new(backend.clone()),
             // The command line needs no role, because it has access to the store.
             operator: Operator::unrestricted(ActorKind::CommandLine, None),
         };
+        let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
+        let maintenance =
+            Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
         Self {
-            sample_company: Self::sample_company(&backend, &identity, &audit, &registry, &methods),
             setup: Setup::new(backend.clone(), users.clone(), people, audit.clone()),
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
@@ -173,15 +179,11 @@ impl Services {
             ),
             reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), clients.clone()),
             demo: Demo::new(backend.clone(), repository.clone()),
-            maintenance: Maintenance::new(
-                backend.clone(),
-                users.clone(),
-                emails.clone(),
-                hardware_tokens.clone(),
-                identity,
-            ),
             certificates: Certificates::new(backend.clone()),
+            directory: admin.directory.clone(),
             admin,
+            sample_company,
+            maintenance,
             upkeep,
             hardware_tokens,
             clients,

@@ -737,6 +737,9 @@ suggest-token = Ihnen wurde ein Hardware-Token zugewiesen
 suggest-upcoming = Behalten Sie Ihren Zugriff auf { $name }
 suggest-factor = Schützen Sie Ihr Konto
     .text = Wer Ihr Postfach lesen kann, kann sich als Sie anmelden.
+suggest-address = Bestätigen Sie Ihre neue E-Mail-Adresse
+    .text = Im Verzeichnis Ihrer Organisation steht für Sie die Adresse { $address }.
+    .action = Adresse prüfen
 suggest-codes = Holen Sie sich Wiederherstellungscodes
     .text = Sie haben keine. Damit melden Sie sich an, wenn Sie Ihre Geräte verlieren.
     .few = Sie haben nur noch wenige. Damit melden Sie sich an, wenn Sie Ihre Geräte verlieren.
@@ -1135,6 +1138,10 @@ profile-data-text = Was über Sie gespeichert ist.
 profile-export = Eine Kopie Ihrer Daten
 profile-account = Konto
 profile-deletion-managed = Um es zu löschen, wenden Sie sich an { $contact }.
+profile-deletion-directory = Sie können es nicht löschen, weil es dem Verzeichnis Ihrer Organisation folgt.
+profile-name-directory = Ihr Name stammt aus dem Verzeichnis Ihrer Organisation. Um ihn zu ändern, wenden Sie sich an { $contact }.
+profile-address-proposed = Diese Adresse steht für Sie im Verzeichnis Ihrer Organisation. Bestätigen Sie sie mit einem Code, um sie hier zu verwenden. Ist es nicht Ihre, wenden Sie sich an { $contact }.
+    .action = Adresse bestätigen
 lost-title = Telefon oder Schlüssel verloren?
 lost-intro = Sorgen Sie für Ersatz und dafür, dass niemand den Fund nutzen kann.
 lost-confirm = Bestätigen Sie zuerst, dass Sie es sind. Wählen Sie etwas, das Sie noch haben.
@@ -2230,8 +2237,8 @@ role-help-desk = Helpdesk
 role-auditor = Auditor
 refusal-account-disabled = Dieses Konto ist deaktiviert
     .text = Wenden Sie sich an { $contact }, wenn Sie das für einen Fehler halten.
-refusal-invitation-expired = Ihre Einladung gilt nicht mehr
-    .text = Bitten Sie die Person, die Sie eingeladen hat, um eine neue.
+refusal-invitation-expired = Sie brauchen eine gültige Einladung
+    .text = Ihre ist abgelaufen, wurde widerrufen oder wurde noch nicht gesendet. Bitten Sie { $contact } um eine neue.
 invitation-title = Ihre Einladung
 invitation-welcome = Willkommen
     .name = Willkommen, { $name }
@@ -2445,6 +2452,42 @@ admin-refusal-no-admin-token = Sie haben kein solches API-Token. Vielleicht wurd
 admin-refusal-not-token-assignee = Diese Person hat das Token nicht mehr.
 admin-refusal-token-assigned = Dieses Token ist jemandem zugewiesen. Nehmen Sie es zuerst zurück.
 admin-refusal-last-administrator = Das ist der letzte Administrator. Vergeben Sie die Rolle zuerst an eine andere Person und bestätigen Sie deren Schlüssel.
+admin-refusal-no-directory = Es ist kein Verzeichnis verbunden. Um eines zu verbinden, setzen Sie ldap.url und starten Sie Postern neu.
+admin-refusal-directory-busy = Ein Verzeichnisabgleich läuft gerade. Versuchen Sie es danach noch einmal.
+admin-refusal-not-linked = Dieses Konto ist nicht mit dem Verzeichnis verknüpft.
+admin-refusal-name-from-directory = Dieser Name stammt aus dem Verzeichnis. Ändern Sie ihn dort.
+admin-refusal-group-from-directory = Die Mitgliedschaft in der Gruppe { $name } stammt aus dem Verzeichnis. Entfernen Sie die Person dort aus der Gruppe.
+admin-refusal-disabled-by-directory = Das Verzeichnis hat dieses Konto deaktiviert. Aktivieren Sie die Person dort oder heben Sie zuerst die Verknüpfung auf.
+admin-refusal-still-in-directory = Diese Person ist im Verzeichnis noch aktiv. Entfernen Sie sie zuerst dort oder deaktivieren Sie stattdessen das Konto.
+directory-read-unreachable = Postern kann keine Verbindung zum Verzeichnis herstellen. Prüfen Sie Schema, Host und Port in ldap.url und ob der Server läuft.
+directory-read-tls = Zum Verzeichnis kam keine sichere Verbindung zustande. Prüfen Sie das Zertifikat des Servers, ldap.url und ldap.ca_file.
+directory-read-tls-required = Das Verzeichnis nimmt Passwörter nur über TLS an. Verwenden Sie ldaps:// in ldap.url.
+directory-read-credentials = Das Verzeichnis hat die Zugangsdaten von Postern abgelehnt. Prüfen Sie ldap.bind_dn und ldap.bind_password und ob dieses Konto gesperrt oder abgelaufen ist.
+directory-read-base-not-found = Die Basis der Suche wurde nicht gefunden. Prüfen Sie ldap.base_dn und ob ldap.bind_dn sie lesen darf.
+directory-read-group-not-found = Eine zugeordnete Gruppe wurde im Verzeichnis nicht gefunden. Korrigieren Sie ihren DN in ldap.groups und prüfen Sie, ob ldap.bind_dn sie lesen darf und ldap.kind stimmt.
+directory-read-primary-group = Active Directory listet die Mitglieder von Domänen-Benutzer nicht auf, weil das die primäre Gruppe aller ist. Entfernen Sie sie aus ldap.groups und ordnen Sie eine gewöhnliche Gruppe zu oder öffnen Sie die Anwendung für alle.
+directory-read-state-unreadable = Ein Eintrag zeigt nicht, ob er deaktiviert ist. Erlauben Sie ldap.bind_dn, userAccountControl zu lesen, schließen Sie den Eintrag mit ldap.user_filter aus oder korrigieren Sie ldap.kind.
+directory-read-size-limit = Das Verzeichnis hat nur einen Teil der Personen gesendet. Erhöhen Sie sein Größenlimit für ldap.bind_dn, in OpenLDAP mit size.prtotal=unlimited.
+directory-read-too-many-entries = Die Suche findet mehr Einträge, als Postern liest. Grenzen Sie ldap.base_dn oder ldap.user_filter ein.
+directory-read-timeout = Das Verzeichnis hat nicht rechtzeitig geantwortet. Prüfen Sie den Server in ldap.url oder grenzen Sie ldap.base_dn oder ldap.user_filter ein.
+directory-read-disconnected = Die Verbindung zum Verzeichnis ist abgebrochen. Wenn das wieder geschieht, prüfen Sie Schema und Port in ldap.url und das Protokoll des Servers.
+directory-read-malformed-answer = Die Antwort des Servers ist kein gültiges LDAP. Prüfen Sie Host und Port in ldap.url.
+directory-read-refused = Das Verzeichnis hat eine Anfrage abgelehnt. Prüfen Sie die Rechte von ldap.bind_dn und das Protokoll des Servers.
+directory-read-with-detail = { $message } Details: { $detail }
+directory-failure-store = Der Datenspeicher von Postern ist während des Abgleichs ausgefallen. Der Grund steht im Log. Der nächste Abgleich setzt die Arbeit fort.
+directory-conflict-has-role = Das Konto mit dieser Adresse hat eine Rolle. Verknüpfen Sie beide nur, wenn der Eintrag dieselbe Person ist.
+directory-conflict-recreated = Das Konto mit dieser Adresse gehörte zu einem Eintrag, den es nicht mehr gibt. Verknüpfen Sie beide nur, wenn der neue Eintrag dieselbe Person ist. Das Konto behält seine Anmeldemethoden.
+directory-conflict-shared-address = Mehrere Einträge haben diese Adresse. Korrigieren Sie sie im Verzeichnis oder verknüpfen Sie den Eintrag, zu dem sie gehört.
+directory-conflict-unverified-address = Das Konto mit dieser Adresse hat sie nicht bestätigt. Verknüpfen Sie beide nur, wenn der Eintrag dieselbe Person ist.
+directory-conflict-address-taken = Das Konto mit dieser Adresse ist mit einem anderen Eintrag verknüpft. Korrigieren Sie die Adresse im Verzeichnis oder heben Sie diese Verknüpfung auf.
+directory-conflict-address-reserved = Diese Adresse ist für das Konto reserviert, das sie hatte. Geben Sie die Adresse frei oder geben Sie dem Eintrag eine andere.
+directory-problem-last-administrator = Diese ausgeschiedene Person ist der letzte Administrator, deshalb bleibt das Konto aktiv. Vergeben Sie die Rolle an eine andere Person und bestätigen Sie deren Schlüssel.
+directory-problem-not-applied = Die Änderung ließ sich nicht anwenden, zum Beispiel weil sich das Konto während des Abgleichs geändert hat. Der nächste Abgleich versucht es erneut.
+directory-problem-no-id = Der Eintrag hat keine feste ID. Prüfen Sie ldap.kind und ob ldap.bind_dn entryUUID oder objectGUID lesen darf.
+directory-problem-duplicate-id = Ein anderer Eintrag hat dieselbe ID, deshalb werden beide übersprungen.
+directory-problem-too-many-groups = Ein Konto kann höchstens in 32 Gruppen sein, deshalb fehlen einige. Ordnen Sie in ldap.groups weniger Gruppen zu.
+directory-problem-no-address = Der Eintrag hat keine gültige E-Mail-Adresse. Tragen Sie eine ein, prüfen Sie, ob ldap.bind_dn mail lesen darf, oder schließen Sie den Eintrag mit ldap.user_filter aus.
+directory-problem-invalid-name = Der Name ist zu lang oder enthält unzulässige Zeichen und wird deshalb nicht verwendet.
 admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
 admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
 admin-refusal-too-many-emails = Zu viele Einladungen oder Erinnerungen für dieses Postfach. Nächster Versuch: { $time }.
@@ -2715,6 +2758,7 @@ console-people-last-sign-in = Letzte Anmeldung
 console-people-valid-until = Gültig bis { $day }
 console-people-expired-on = Abgelaufen am { $day }
 console-people-invitation-revoked = Widerrufen
+console-people-invitation-not-sent = Nicht gesendet
 console-people-total =
     { $count ->
         [one] { $number } Person
@@ -2781,6 +2825,13 @@ console-bulk-resend =
            *[other] Eine Einladung an { $count } Personen ist unterwegs.
         }
     .result = Einladung unterwegs
+console-bulk-send =
+    .question =
+        { $count ->
+            [one] Einladung an { $count } Person senden?
+           *[other] Einladung an { $count } Personen senden?
+        }
+    .text = Der Link gilt { $days } Tage.
 console-bulk-revoke =
     .question =
         { $count ->
@@ -2835,6 +2886,9 @@ console-bulk-skipped =
     .revoked = Die Einladung wurde widerrufen.
     .own-account = Das ist Ihr eigenes Konto.
     .has-role = Hat eine Rolle, daher dürfen das nur Administratoren.
+    .directory-group = Die Mitgliedschaft stammt aus dem Verzeichnis.
+    .already-sent = Wurde bereits eingeladen.
+    .not-sent = Wurde noch nicht eingeladen.
 console-bulk-remaining = Noch ausstehend: { $count }. Damit können Sie nach diesem Schritt fortfahren.
 console-bulk-nothing-to-do = Für diese Personen würde sich nichts ändern.
 console-bulk-nothing-changed = Es wurde nichts geändert.
@@ -2923,7 +2977,11 @@ console-person-method = Passkey
     .recovery-link = Link zur Wiederherstellung
     .invitation = Einladung
 console-reason-disabled = Das Konto ist deaktiviert.
+    .operator = Das Konto wurde manuell deaktiviert.
+    .entry-disabled = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag deaktiviert oder abgelaufen ist. Aktivieren Sie die Person dort.
+    .entry-missing = Das Verzeichnis hat das Konto deaktiviert, weil der Eintrag fehlt. Stellen Sie ihn dort wieder her, oder heben Sie die Verknüpfung auf und aktivieren Sie dann das Konto.
 console-reason-invited = Die Einladung gilt bis { $time }.
+console-reason-invitation-not-sent = Es wurde noch keine Einladung gesendet.
 console-reason-invitation-expired = Die Einladung ist abgelaufen.
 console-reason-invitation-revoked = Die Einladung wurde widerrufen.
 console-reason-waits = Nach Fehlversuchen ist „{ $method }“ bis { $time } gesperrt.
@@ -2997,6 +3055,8 @@ console-person-remind = Erinnerung senden
     .done = Eine Erinnerung an { $address } ist unterwegs.
 console-person-resend = Einladung erneut senden
     .done = Eine neue Einladung an { $address } ist unterwegs.
+console-person-send = Einladung senden
+    .done = Eine Einladung an { $address } ist unterwegs.
 console-person-invite-again = Erneut einladen
 console-person-revoke-invitation = Einladung widerrufen
     .question = Einladung von { $name } widerrufen?
@@ -3033,16 +3093,42 @@ console-person-disable = Deaktivieren
     .invited = Die Einladung wird widerrufen.
     .kept = Das Konto behält Methoden, Gruppen und Verlauf, und Sie können es wieder aktivieren. Mit seiner Adresse kann kein neues Konto erstellt werden.
     .done = { $name } wurde deaktiviert.
+    .directory = Das Verzeichnis hat das Konto bereits deaktiviert. Deaktivieren Sie es zusätzlich, bleibt es deaktiviert, wenn das Verzeichnis die Person wieder aktiviert.
 console-person-enable = Aktivieren
     .question = { $name } aktivieren?
     .text = Die Person kann sich wieder anmelden, und ihre API-Schlüssel funktionieren wieder. Frühere Sitzungen und App-Passwörter bleiben ungültig.
     .invited = Die Person hat sich nie angemeldet und braucht danach eine neue Einladung.
     .done = { $name } wurde aktiviert.
+    .directory = Auch das Verzeichnis hat das Konto deaktiviert. Es bleibt deaktiviert, bis das Verzeichnis die Person aktiviert.
+    .done-still-disabled = { $name } bleibt deaktiviert, bis das Verzeichnis die Person aktiviert.
 console-person-delete = Konto löschen
     .question = Konto von { $name } löschen?
     .warning = Sie können das nicht rückgängig machen. Scheidet jemand aus, deaktivieren Sie das Konto stattdessen.
     .text = Das Konto wird mit Methoden, Gruppen und Sitzungen gelöscht, und seine API-Schlüssel werden ausgesetzt. Seine Ereignisse bleiben im Audit-Protokoll.
     .done = Das Konto von { $name } wurde gelöscht.
+    .impossible = Das Konto von { $name } kann noch nicht gelöscht werden
+console-from-directory = Aus dem Verzeichnis
+console-person-directory = Verzeichnis
+    .entry = Eintrag
+    .id = Eintrags-ID
+    .enabled = Aktiv
+    .disabled = Deaktiviert oder abgelaufen
+    .missing = Nicht gefunden
+    .groups = Aus dem Verzeichnis: { $names }
+console-person-proposal = Im Verzeichnis steht für diese Person eine andere Adresse: { $address }. Sie gilt, sobald die Person oder ein Administrator sie bestätigt.
+    .review = Adresse prüfen
+    .question = Adresse von { $name } ändern?
+    .warning = Personen können ihren Eintrag im Verzeichnis möglicherweise selbst bearbeiten. Klären Sie mit der Person, ob diese Adresse ihr gehört.
+    .new-address = Die neue Adresse lautet { $address }.
+    .second-factor = Für die Anmeldung ist weiterhin der zweite Faktor nötig.
+    .no-second-factor = { $name } hat keinen zweiten Faktor. Wer das neue Postfach liest, erhält daher das Konto mit seinen Gruppen.
+console-person-unlink = Verknüpfung aufheben
+    .question = Verknüpfung von { $name } mit dem Verzeichnis aufheben?
+    .warning = Das Verzeichnis deaktiviert dieses Konto dann nicht mehr, wenn die Person ausscheidet.
+    .text = Das Konto behält seinen Namen und seine Gruppen, und Sie verwalten sie künftig hier.
+    .disabled = Es bleibt deaktiviert, bis Sie es aktivieren.
+    .entry = Solange das Verzeichnis einen Eintrag mit dieser Adresse hat, können spätere Läufe die Verknüpfung erneut anbieten.
+    .done = Die Verknüpfung von { $name } mit dem Verzeichnis wurde aufgehoben.
 console-person-own-account = Dies ist Ihr eigenes Konto.
 console-person-loses-applications = Die Person verliert den Zugang zu { $names }.
 console-person-loses-groups = Die Person wird aus { $names } entfernt.
@@ -3081,6 +3167,7 @@ console-person-set-groups = Gruppen ändern
     .joined = { $name } wurde zu { $joined } hinzugefügt.
     .left = { $name } wurde aus { $left } entfernt.
     .both = { $name } wurde zu { $joined } hinzugefügt und aus { $left } entfernt.
+    .directory-hint = Gruppen bestimmen, welche Anwendungen die Person öffnen kann. Gruppen mit Schloss stammen aus dem Verzeichnis. Ändern Sie sie dort.
 console-person-role = Rolle
     .none = Keine
     .help-desk = Lädt Personen ohne Rolle ein, entsperrt sie, stellt ihren Zugang wieder her und deaktiviert sie.
@@ -3172,6 +3259,219 @@ console-settings-features = Optionale Funktionen
     .accounts = Personen mit Konto
     .everyone = Alle
 
+## Console: directory
+
+console-directory = Verzeichnis
+console-directory-none = Es ist kein Verzeichnis verbunden
+    .text = Postern kann Personen und Gruppen aus LDAP oder Active Directory übernehmen. Setzen Sie ldap.url, ldap.base_dn, ldap.bind_dn und ldap.bind_password in der Konfiguration und starten Sie Postern neu.
+console-directory-action = Jetzt abgleichen
+    .test = Verbindung testen
+    .preview = Vorschau
+console-directory-done = Der Abgleich hat nichts geändert.
+    .preview = Die Vorschau ist fertig. Es wurde nichts geändert.
+    .changes =
+        { $count ->
+            [one] { $number } Änderung wurde angewendet.
+           *[other] { $number } Änderungen wurden angewendet.
+        }
+console-directory-health = Noch nicht bestätigt
+    .failing = Gestört
+    .overdue = Überfällig
+console-directory-not-confirmed = Die Konten folgen dem Verzeichnis noch nicht
+    .text = Nichts ändert sich, bis ein Administrator die Vorschau des ersten Abgleichs bestätigt hat.
+console-directory-failing = Der Verzeichnisabgleich schlägt wiederholt fehl
+    .text = Ausgeschiedene behalten ihren Zugriff, bis ein Abgleich gelingt. Beheben Sie, was die letzten Abgleiche melden, und gleichen Sie erneut ab.
+console-directory-overdue = Der Verzeichnisabgleich ist überfällig
+    .text = Seit drei Intervallen hat kein Abgleich begonnen, Ausgeschiedene haben also vielleicht noch Zugriff. Gleichen Sie jetzt ab und suchen Sie im Log des Servers nach „directory“.
+console-directory-first-run = Dies ist der erste Abgleich
+    .text = Prüfen Sie diese Änderungen. Nach der Bestätigung folgen die Konten dem Verzeichnis nach Zeitplan.
+console-directory-empty = Das Verzeichnis hat niemanden geliefert
+    .text = Das ist fast immer ein Fehler, deshalb wurde niemand deaktiviert. Prüfen Sie ldap.base_dn, ldap.user_filter, ldap.kind und was ldap.bind_dn lesen darf.
+console-directory-mass-change = Ungewöhnlich viele Personen würden Zugriff verlieren
+    .text = Sie behalten ihn, bis ein Administrator die Änderungen bestätigt. Ist es ein Fehler, korrigieren Sie das Verzeichnis, ldap.user_filter oder ldap.groups.
+console-directory-adoptions = Bestehende Konten passen zu Einträgen im Verzeichnis
+    .text = Prüfen Sie, ob jeder Eintrag dieselbe Person ist. Ein verknüpftes Konto erhält Namen und Gruppen seines Eintrags und wird mit ihm deaktiviert.
+console-directory-outdated = Die Bestätigung wurde nicht angewendet
+    .text = Das Verzeichnis oder die Konten haben sich seit der Vorschau geändert. Prüfen Sie, was jetzt wartet, und bestätigen Sie erneut.
+console-directory-link-outdated = Der Eintrag wurde nicht verknüpft
+    .text = Der Eintrag oder das Konto hat sich geändert, seit der Konflikt gefunden wurde. Diese Seite zeigt den aktuellen Stand.
+console-directory-failed = Der letzte Abgleich ist fehlgeschlagen
+    .test = Der Verbindungstest ist fehlgeschlagen
+    .preview = Die Vorschau ist fehlgeschlagen
+console-directory-interrupted = Der letzte Abgleich wurde unterbrochen
+    .text = Postern wurde beendet, bevor er fertig war. Starten Sie ihn erneut, um zu sehen, was noch fehlt.
+console-directory-scheduled-run = Ein geplanter Abgleich liest gerade das Verzeichnis
+    .text = Laden Sie diese Seite neu, um sein Ergebnis zu sehen.
+console-directory-progress = Läuft
+    .reading = Das Verzeichnis wird gelesen…
+    .applied = Angewendete Änderungen: { $done } von { $total }
+    .hint = Diese Seite lädt sich bis zum Ende des Abgleichs neu. Er läuft weiter, wenn Sie sie verlassen.
+console-directory-connection = Verbindung
+    .server = Server
+    .interval = Intervall
+    .last-success = Letzter Erfolg
+console-directory-next-run = Nächster Lauf
+    .due = jetzt fällig
+    .in = in { $duration }
+console-directory-invitations = Einladungen
+    .on = Gehen per E-Mail an Neuzugänge
+    .off = Werden nicht gesendet
+console-directory-test = Verbindungstest
+    .works = Die Verbindung funktioniert.
+    .entries = Einträge
+    .with-id = Mit fester ID
+    .with-address = Mit E-Mail-Adresse
+    .disabled = Deaktiviert oder abgelaufen
+    .groups =
+        { $count ->
+            [one] { $number } zugeordnete Gruppe
+           *[other] { $number } zugeordnete Gruppen
+        }
+    .members =
+        { $count ->
+            [one] { $number } Mitglied
+           *[other] { $number } Mitglieder
+        }
+console-directory-warning = Die Suche hat niemanden gefunden. Prüfen Sie ldap.base_dn, ldap.user_filter und was ldap.bind_dn lesen darf.
+    .no-ids = Kein Eintrag hat eine feste ID. Prüfen Sie ldap.kind und ob ldap.bind_dn entryUUID oder objectGUID lesen darf.
+    .no-addresses = Kein Eintrag hat eine E-Mail-Adresse. Prüfen Sie, ob ldap.bind_dn mail lesen darf.
+    .empty-groups = Für { $names } wurden keine Mitglieder gefunden. Prüfen Sie ldap.groups und ob ldap.bind_dn die Mitglieder lesen darf.
+console-directory-waiting = Wartet auf Bestätigung
+    .reader = Nur ein Administrator kann diese Änderungen bestätigen.
+console-directory-confirm =
+    { $count ->
+        [one] { $number } Änderung anwenden
+       *[other] { $number } Änderungen anwenden
+    }
+    .disable =
+        { $count ->
+            [one] { $number } Konto deaktivieren
+           *[other] { $number } Konten deaktivieren
+        }
+    .disable-and-more =
+        { $count ->
+            [one] { $number } Konto deaktivieren und den Rest anwenden
+           *[other] { $number } Konten deaktivieren und den Rest anwenden
+        }
+    .groups =
+        { $count ->
+            [one] Zugriff entziehen und { $number } Änderung anwenden
+           *[other] Zugriff entziehen und { $number } Änderungen anwenden
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } Konto verknüpfen
+           *[other] { $number } Konten verknüpfen
+        }
+console-directory-changes = Änderungen
+    .preview = Ein Abgleich würde ändern
+    .applied = Vom letzten Abgleich geändert
+    .none = Kein Konto würde sich ändern.
+console-directory-count =
+    { $count ->
+        [one] { $number } Aktualisierung
+       *[other] { $number } Aktualisierungen
+    }
+    .disable =
+        { $count ->
+            [one] { $number } Austritt
+           *[other] { $number } Austritte
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } Verknüpfung mit einem bestehenden Konto
+           *[other] { $number } Verknüpfungen mit bestehenden Konten
+        }
+    .enable =
+        { $count ->
+            [one] { $number } Wiedereintritt
+           *[other] { $number } Wiedereintritte
+        }
+    .create =
+        { $count ->
+            [one] { $number } Neuzugang
+           *[other] { $number } Neuzugänge
+        }
+console-directory-effect = Verliert jeden Zugriff
+    .missing = Im Verzeichnis nicht mehr gefunden
+    .disabled = Im Verzeichnis deaktiviert
+    .enabled = Im Verzeichnis wieder aktiv
+    .leaves = Verlässt { $groups }
+    .joins = Kommt in { $groups }
+    .renamed = Erhält diesen Namen
+console-directory-proposed = Das Verzeichnis schlägt { $address } vor
+console-directory-new-groups = Neue Gruppen: { $names }
+console-directory-joiners = Jeder Neuzugang erhält ein Konto und eine Einladung per E-Mail.
+    .not-emailed = Neuzugänge erhalten ein Konto, aber keine E-Mail, weil ldap.invite aus ist. Ihre Einladungen lassen sich aus der Personenliste senden.
+console-directory-more =
+    { $count ->
+        [one] Und { $number } weiterer Eintrag.
+       *[other] Und { $number } weitere Einträge.
+    }
+    .command =
+        { $count ->
+            [one] Und { $number } weiterer Eintrag: { $command }
+           *[other] Und { $number } weitere Einträge: { $command }
+        }
+console-directory-entries =
+    { $count ->
+        [one] { $number } Eintrag
+       *[other] { $number } Einträge
+    }
+console-directory-conflicts = Konflikte
+console-directory-problems = Übersprungene Einträge
+console-directory-proposals = Vorgeschlagene Adressen
+    .text = Ein Konto behält seine Adresse, bis die Person die neue bestätigt oder ein Administrator das auf der Seite der Person tut.
+console-directory-link = Eintrag verknüpfen
+    .question = Diesen Eintrag mit { $address } verknüpfen?
+    .entry = Eintrag
+    .entry-name = Name im Eintrag
+    .account = Konto
+    .account-name = Name des Kontos
+    .new-account = Ein neues Konto für { $address }
+    .effect = Von da an erhält das Konto Namen und Gruppen des Eintrags und wird deaktiviert, wenn der Eintrag deaktiviert oder entfernt wird.
+console-directory-runs = Letzte Abgleiche
+    .none = Es gab noch keinen Abgleich.
+    .by = von { $name }
+    .run = Abgleich
+    .started = Beginn
+    .result = Ergebnis
+    .duration = Dauer
+    .no-changes = Keine Änderungen
+    .waiting =
+        { $count ->
+            [one] { $number } Änderung wartet
+           *[other] { $number } Änderungen warten
+        }
+    .repeated =
+        { $count ->
+            [one] und { $number } gleicher davor
+           *[other] und { $number } gleiche davor
+        }
+console-directory-kind = Geplant
+    .preview = Vorschau
+    .manual = Manuell
+    .confirmation = Bestätigung
+    .link = Verknüpfung
+console-directory-outcome = Abgeschlossen
+    .held = Angehalten
+    .outdated = Nicht angewendet
+    .failed = Fehlgeschlagen
+    .interrupted = Unterbrochen
+console-directory-attention = Verzeichnis öffnen
+    .last-administrator = Eine ausgeschiedene Person hat noch Zugriff
+    .adoptions =
+        { $count ->
+            [one] { $number } Konto wartet auf die Verknüpfung mit dem Verzeichnis
+           *[other] { $number } Konten warten auf die Verknüpfung mit dem Verzeichnis
+        }
+    .conflicts =
+        { $count ->
+            [one] { $number } Verzeichniseintrag hat einen Konflikt
+           *[other] { $number } Verzeichniseinträge haben einen Konflikt
+        }
+    .unlinked = Solange ein Konto nicht verknüpft ist, bleibt es aktiv, wenn die Person ausscheidet.
+
 ## Console: groups and pickers
 
 console-no-groups = Noch keine Gruppen
@@ -3208,6 +3508,9 @@ console-group-name-hint = Bis zu 32 Buchstaben von a bis z, Ziffern, Punkte, Bin
 console-edit-group = Gruppe bearbeiten
 console-group-rename-warning = Anwendungen sehen diesen Namen. Wenn Sie ihn ändern, ändern Sie ihn auch in den Anwendungen, die danach Rechte vergeben. Mitglieder und Zugangsregeln in Postern bleiben erhalten.
 console-group-in-file = Eine Konfigurationsdatei nennt diese Gruppe. Ändern Sie zuerst die Datei, um sie umzubenennen oder zu löschen.
+console-group-mapped = Gruppe im Verzeichnis
+    .text = Ihre Mitglieder werden bei jedem Lauf übernommen. Entfernen Sie sie im Verzeichnis. Weitere Personen können Sie hier hinzufügen.
+    .fixed = Das Verzeichnis füllt diese Gruppe. Entfernen Sie sie zuerst aus ldap.groups, um sie umzubenennen oder zu löschen.
 console-group-saved = Die Gruppe { $name } wurde gespeichert.
 console-group-renamed = Die Gruppe { $old } wurde in { $name } umbenannt.
 console-delete-group = Gruppe löschen
@@ -3661,6 +3964,12 @@ console-event-setup-link-redeemed = { $subject } hat den Einrichtungslink verwen
 console-event-signing-keys-rotated = { $actor } hat die Signaturschlüssel rotiert.
 console-event-store-restored = { $actor } hat eine Sicherung wiederhergestellt.
 console-event-store-upgraded = Die Daten wurden aus einer früheren Version übernommen.
+console-event-address-proposed = { $actor } hat für { $subject } die Adresse { $address } vorgeschlagen.
+console-event-directory-account-added = { $actor } hat ein Konto für { $subject } angelegt.
+console-event-directory-confirmed = { $actor } hat Änderungen aus dem Verzeichnis bestätigt.
+console-event-directory-linked = { $actor } hat { $subject } mit dem Eintrag { $name } verknüpft.
+console-event-directory-unlinked = { $actor } hat die Verknüpfung von { $subject } mit dem Verzeichnis aufgehoben.
+console-event-by-directory = Das Verzeichnis
 console-event-by-command = { $name } (Kommandozeile)
 console-event-by-demo = Der Administrator der Demo
 console-event-by-password = Jemand mit dem Admin-Passwort

@@ -745,6 +745,9 @@ suggest-token = A hardware token was assigned to you
 suggest-upcoming = Keep your access to { $name }
 suggest-factor = Protect your account
     .text = Anyone who can read your mailbox can sign in as you.
+suggest-address = Confirm your new email address
+    .text = Your organization’s directory has the address { $address } for you.
+    .action = Review address
 suggest-codes = Get recovery codes
     .text = You have none. They sign you in if you lose your devices.
     .few = You have few left. They sign you in if you lose your devices.
@@ -1143,6 +1146,10 @@ profile-data-text = What is stored about you.
 profile-export = A copy of your data
 profile-account = Account
 profile-deletion-managed = To delete it, contact { $contact }.
+profile-deletion-directory = You cannot delete it, because it follows your organization’s directory.
+profile-name-directory = Your name comes from your organization’s directory. To change it, contact { $contact }.
+profile-address-proposed = Your organization’s directory has this address for you. Confirm it with a code to use it here. If it is not yours, contact { $contact }.
+    .action = Confirm address
 lost-title = Lost a phone or key?
 lost-intro = Replace it, so that whoever finds it cannot use it.
 lost-confirm = First confirm that it’s you. Choose something that you still have.
@@ -2247,8 +2254,8 @@ role-help-desk = Help desk
 role-auditor = Auditor
 refusal-account-disabled = This account is disabled
     .text = Contact { $contact } if you think that this is a mistake.
-refusal-invitation-expired = Your invitation is no longer valid
-    .text = Ask the person who invited you to send a new one.
+refusal-invitation-expired = You need a valid invitation
+    .text = Yours has expired, was revoked or has not been sent yet. Ask { $contact } for a new one.
 invitation-title = Your invitation
 invitation-welcome = Welcome
     .name = Welcome, { $name }
@@ -2458,6 +2465,42 @@ admin-refusal-no-admin-token = You have no such API token. It may have been revo
 admin-refusal-not-token-assignee = This person no longer has the token.
 admin-refusal-token-assigned = This token is assigned to someone. Take it back first.
 admin-refusal-last-administrator = This is the last administrator. Grant the role to someone else and confirm their key first.
+admin-refusal-no-directory = No directory is connected. To connect one, set ldap.url and restart Postern.
+admin-refusal-directory-busy = A directory run is in progress. Try again when it has finished.
+admin-refusal-not-linked = This account is not linked to the directory.
+admin-refusal-name-from-directory = This name comes from the directory. Change it there.
+admin-refusal-group-from-directory = The directory puts this person in the group { $name }. Remove them from the group there.
+admin-refusal-disabled-by-directory = The directory has disabled this account. Enable the person there, or unlink the account first.
+admin-refusal-still-in-directory = This person is still enabled in the directory. Remove them there first, or disable the account instead.
+directory-read-unreachable = Postern cannot connect to the directory. Check the scheme, host and port in ldap.url, and that the server is running.
+directory-read-tls = No secure connection to the directory could be made. Check the server’s certificate, ldap.url and ldap.ca_file.
+directory-read-tls-required = The directory accepts passwords only over TLS. Use ldaps:// in ldap.url.
+directory-read-credentials = The directory refused Postern’s credentials. Check ldap.bind_dn and ldap.bind_password, and that this account is not locked or expired.
+directory-read-base-not-found = The base of the search was not found. Check ldap.base_dn, and that ldap.bind_dn may read it.
+directory-read-group-not-found = A mapped group was not found in the directory. Correct its DN in ldap.groups, and check that ldap.bind_dn may read it and that ldap.kind is right.
+directory-read-primary-group = Active Directory does not list the members of Domain Users, because it is everyone’s primary group. Remove it from ldap.groups, and map an ordinary group or open the application to everyone.
+directory-read-state-unreadable = An entry does not show whether it is disabled. Let ldap.bind_dn read userAccountControl, leave the entry out with ldap.user_filter, or correct ldap.kind.
+directory-read-size-limit = The directory sent only a part of the people. Raise its size limit for ldap.bind_dn, in OpenLDAP with size.prtotal=unlimited.
+directory-read-too-many-entries = The search finds more entries than Postern reads. Narrow ldap.base_dn or ldap.user_filter.
+directory-read-timeout = The directory did not answer in time. Check the server in ldap.url, or narrow ldap.base_dn or ldap.user_filter.
+directory-read-disconnected = The connection to the directory broke off. If that happens again, check the scheme and port in ldap.url, and the server’s log.
+directory-read-malformed-answer = The server’s answer is not valid LDAP. Check the host and port in ldap.url.
+directory-read-refused = The directory refused a request. Check the rights of ldap.bind_dn, and the server’s log.
+directory-read-with-detail = { $message } Details: { $detail }
+directory-failure-store = Postern’s store failed during the run. The log says why. The next run continues where this one stopped.
+directory-conflict-has-role = The account with this address has a role. Link them only if the entry is the same person.
+directory-conflict-recreated = The account with this address belonged to an entry that is gone. Link them only if the new entry is the same person. The account keeps its sign-in methods.
+directory-conflict-shared-address = Several entries have this address. Correct it in the directory, or link the entry that it belongs to.
+directory-conflict-unverified-address = The account with this address has not verified it. Link them only if the entry is the same person.
+directory-conflict-address-taken = The account with this address is linked to another entry. Correct the address in the directory, or unlink that account.
+directory-conflict-address-reserved = This address is reserved for the account that had it. Release the address, or give the entry another one.
+directory-problem-last-administrator = This leaver is the last administrator, so the account stays enabled. Grant the role to someone else and confirm their key.
+directory-problem-not-applied = The change could not be applied, for example because the account changed during the run. The next run tries again.
+directory-problem-no-id = The entry has no stable ID. Check ldap.kind, and that ldap.bind_dn may read entryUUID or objectGUID.
+directory-problem-duplicate-id = Another entry has the same ID, so both are skipped.
+directory-problem-too-many-groups = An account can be in 32 groups at most, so some are left out. Map fewer groups in ldap.groups.
+directory-problem-no-address = The entry has no valid email address. Add one, check that ldap.bind_dn may read mail, or leave the entry out with ldap.user_filter.
+directory-problem-invalid-name = The name is too long or has characters that are not allowed, so it is not used.
 admin-refusal-test-email-failed = The test email was not sent: { $reply }
 admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
 admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
@@ -2729,6 +2772,7 @@ console-people-last-sign-in = Last sign-in
 console-people-valid-until = Valid until { $day }
 console-people-expired-on = Expired on { $day }
 console-people-invitation-revoked = Revoked
+console-people-invitation-not-sent = Not sent
 console-people-total =
     { $count ->
         [one] { $number } person
@@ -2795,6 +2839,13 @@ console-bulk-resend =
            *[other] An invitation is on its way to { $count } people.
         }
     .result = Invitation on its way
+console-bulk-send =
+    .question =
+        { $count ->
+            [one] Send an invitation to { $count } person?
+           *[other] Send an invitation to { $count } people?
+        }
+    .text = Its link is valid for { $days } days.
 console-bulk-revoke =
     .question =
         { $count ->
@@ -2849,6 +2900,9 @@ console-bulk-skipped =
     .revoked = The invitation was revoked.
     .own-account = This is your own account.
     .has-role = Has a role, so only an administrator can do this.
+    .directory-group = The directory puts them in this group.
+    .already-sent = Has been sent an invitation already.
+    .not-sent = Has not been sent an invitation yet.
 console-bulk-remaining = Still to follow: { $count }. You can continue with them after this step.
 console-bulk-nothing-to-do = This would change nothing for these people.
 console-bulk-nothing-changed = Nothing was changed.
@@ -2937,7 +2991,11 @@ console-person-method = passkey
     .recovery-link = recovery link
     .invitation = invitation
 console-reason-disabled = The account is disabled.
+    .operator = An operator has disabled the account.
+    .entry-disabled = The directory has disabled the account, because the entry is disabled or has expired. Enable the person there.
+    .entry-missing = The directory has disabled the account, because the entry is gone. Restore it there, or unlink the account and then enable it.
 console-reason-invited = The invitation is valid until { $time }.
+console-reason-invitation-not-sent = No invitation has been sent yet.
 console-reason-invitation-expired = The invitation has expired.
 console-reason-invitation-revoked = The invitation was revoked.
 console-reason-waits = After failed attempts, “{ $method }” is blocked until { $time }.
@@ -3011,6 +3069,8 @@ console-person-remind = Send reminder
     .done = A reminder is on its way to { $address }.
 console-person-resend = Resend invitation
     .done = A new invitation is on its way to { $address }.
+console-person-send = Send invitation
+    .done = An invitation is on its way to { $address }.
 console-person-invite-again = Invite again
 console-person-revoke-invitation = Revoke invitation
     .question = Revoke the invitation of { $name }?
@@ -3047,16 +3107,42 @@ console-person-disable = Disable
     .invited = Their invitation is revoked.
     .kept = The account keeps its methods, groups and history, and you can enable it again. Its address cannot sign up again.
     .done = { $name } was disabled.
+    .directory = The directory has disabled the account already. If you disable it too, it stays disabled when the directory enables the person again.
 console-person-enable = Enable
     .question = Enable { $name }?
     .text = They can sign in again, and their API keys work again. Earlier sessions and app passwords stay ended.
     .invited = They have never signed in, so they then need a new invitation.
     .done = { $name } was enabled.
+    .directory = The directory has disabled the account too, so it stays disabled until the directory enables the person.
+    .done-still-disabled = { $name } stays disabled until the directory enables them.
 console-person-delete = Delete account
     .question = Delete the account of { $name }?
     .warning = This cannot be undone. For someone who leaves, disable the account instead.
     .text = The account is deleted with its methods, groups and sessions, and its API keys are suspended. The audit log keeps its events.
     .done = The account of { $name } was deleted.
+    .impossible = The account of { $name } cannot be deleted yet
+console-from-directory = From the directory
+console-person-directory = Directory
+    .entry = Entry
+    .id = Entry ID
+    .enabled = Enabled
+    .disabled = Disabled or expired
+    .missing = Not found
+    .groups = From the directory: { $names }
+console-person-proposal = The directory has another address for this person: { $address }. It applies once they or an administrator confirm it.
+    .review = Review address
+    .question = Change the address of { $name }?
+    .warning = People may be able to edit their own entry in the directory. Check with the person that this address is theirs.
+    .new-address = The new address is { $address }.
+    .second-factor = Signing in still needs their second factor.
+    .no-second-factor = { $name } has no second factor, so whoever reads the new mailbox gets the account with its groups.
+console-person-unlink = Unlink from the directory
+    .question = Unlink { $name } from the directory?
+    .warning = The directory will no longer disable this account when the person leaves.
+    .text = The account keeps its name and its groups, and you manage them here from now on.
+    .disabled = It stays disabled until you enable it.
+    .entry = While the directory has an entry with this address, later runs can offer to link it again.
+    .done = { $name } was unlinked from the directory.
 console-person-own-account = This is your own account.
 console-person-loses-applications = They lose access to { $names }.
 console-person-loses-groups = They are removed from { $names }.
@@ -3095,6 +3181,7 @@ console-person-set-groups = Change groups
     .joined = { $name } was added to { $joined }.
     .left = { $name } was removed from { $left }.
     .both = { $name } was added to { $joined } and removed from { $left }.
+    .directory-hint = Groups decide which applications the person can open. Those with a lock come from the directory. Change them there.
 console-person-role = Role
     .none = None
     .help-desk = Invites, unlocks, recovers and disables people who have no role.
@@ -3186,6 +3273,219 @@ console-settings-features = Optional features
     .accounts = People with an account
     .everyone = Anyone
 
+## Console: directory
+
+console-directory = Directory
+console-directory-none = No directory is connected
+    .text = Postern can take people and groups from LDAP or Active Directory. Set ldap.url, ldap.base_dn, ldap.bind_dn and ldap.bind_password in the configuration, and restart Postern.
+console-directory-action = Run now
+    .test = Test connection
+    .preview = Preview
+console-directory-done = The run has changed nothing.
+    .preview = The preview is ready. Nothing was changed.
+    .changes =
+        { $count ->
+            [one] { $number } change was applied.
+           *[other] { $number } changes were applied.
+        }
+console-directory-health = Not confirmed yet
+    .failing = Failing
+    .overdue = Overdue
+console-directory-not-confirmed = Accounts do not follow the directory yet
+    .text = Nothing changes until an administrator has previewed the first run and confirmed it.
+console-directory-failing = Directory runs keep failing
+    .text = Leavers keep their access until a run succeeds. Correct what the last runs report, and run again.
+console-directory-overdue = The directory run is overdue
+    .text = No run has begun for three intervals, so leavers may still have access. Run now, and search the server’s log for “directory”.
+console-directory-first-run = This is the first run
+    .text = Check these changes. Once they are confirmed, accounts follow the directory on schedule.
+console-directory-empty = The directory returned nobody
+    .text = This is almost always a mistake, so nobody was disabled. Check ldap.base_dn, ldap.user_filter, ldap.kind and what ldap.bind_dn may read.
+console-directory-mass-change = Unusually many people would lose access
+    .text = They keep it until an administrator confirms the changes. If it is a mistake, correct the directory, ldap.user_filter or ldap.groups.
+console-directory-adoptions = Existing accounts match entries of the directory
+    .text = Check that each entry is the same person. A linked account gets its entry’s name and groups, and is disabled with it.
+console-directory-outdated = The confirmation was not applied
+    .text = The directory or the accounts have changed since the preview. Check what is waiting now, and confirm again.
+console-directory-link-outdated = The entry was not linked
+    .text = The entry or the account has changed since the conflict was found. This page shows the current state.
+console-directory-failed = The last run failed
+    .test = The connection test failed
+    .preview = The preview failed
+console-directory-interrupted = The last run was interrupted
+    .text = Postern stopped before it had finished. Run it again to see what is left.
+console-directory-scheduled-run = A scheduled run is reading the directory
+    .text = Reload this page to see its result.
+console-directory-progress = In progress
+    .reading = Reading the directory…
+    .applied = Changes applied: { $done } of { $total }
+    .hint = This page reloads until the run has ended. The run continues if you leave.
+console-directory-connection = Connection
+    .server = Server
+    .interval = Interval
+    .last-success = Last success
+console-directory-next-run = Next run
+    .due = due now
+    .in = in { $duration }
+console-directory-invitations = Invitations
+    .on = Emailed to joiners
+    .off = Not emailed
+console-directory-test = Connection test
+    .works = The connection works.
+    .entries = Entries
+    .with-id = With a stable ID
+    .with-address = With an email address
+    .disabled = Disabled or expired
+    .groups =
+        { $count ->
+            [one] { $number } mapped group
+           *[other] { $number } mapped groups
+        }
+    .members =
+        { $count ->
+            [one] { $number } member
+           *[other] { $number } members
+        }
+console-directory-warning = The search found nobody. Check ldap.base_dn, ldap.user_filter and what ldap.bind_dn may read.
+    .no-ids = No entry has a stable ID. Check ldap.kind, and that ldap.bind_dn may read entryUUID or objectGUID.
+    .no-addresses = No entry has an email address. Check that ldap.bind_dn may read mail.
+    .empty-groups = No members were found for { $names }. Check ldap.groups, and that ldap.bind_dn may read the members.
+console-directory-waiting = Waiting for confirmation
+    .reader = Only an administrator can confirm these changes.
+console-directory-confirm =
+    { $count ->
+        [one] Apply { $number } change
+       *[other] Apply { $number } changes
+    }
+    .disable =
+        { $count ->
+            [one] Disable { $number } account
+           *[other] Disable { $number } accounts
+        }
+    .disable-and-more =
+        { $count ->
+            [one] Disable { $number } account and apply the rest
+           *[other] Disable { $number } accounts and apply the rest
+        }
+    .groups =
+        { $count ->
+            [one] Take access away and apply { $number } change
+           *[other] Take access away and apply { $number } changes
+        }
+    .adopt =
+        { $count ->
+            [one] Link { $number } account
+           *[other] Link { $number } accounts
+        }
+console-directory-changes = Changes
+    .preview = A run would change
+    .applied = Changed by the last run
+    .none = No account would change.
+console-directory-count =
+    { $count ->
+        [one] { $number } update
+       *[other] { $number } updates
+    }
+    .disable =
+        { $count ->
+            [one] { $number } leaver
+           *[other] { $number } leavers
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } link to an existing account
+           *[other] { $number } links to existing accounts
+        }
+    .enable =
+        { $count ->
+            [one] { $number } returner
+           *[other] { $number } returners
+        }
+    .create =
+        { $count ->
+            [one] { $number } joiner
+           *[other] { $number } joiners
+        }
+console-directory-effect = Loses all access
+    .missing = No longer found in the directory
+    .disabled = Disabled in the directory
+    .enabled = Enabled in the directory again
+    .leaves = Leaves { $groups }
+    .joins = Joins { $groups }
+    .renamed = Gets this name
+console-directory-proposed = The directory proposes { $address }
+console-directory-new-groups = New groups: { $names }
+console-directory-joiners = Each joiner gets an account, and an invitation by email.
+    .not-emailed = Joiners get an account but no email, because ldap.invite is off. Their invitations can be sent from the list of people.
+console-directory-more =
+    { $count ->
+        [one] And { $number } more.
+       *[other] And { $number } more.
+    }
+    .command =
+        { $count ->
+            [one] And { $number } more: { $command }
+           *[other] And { $number } more: { $command }
+        }
+console-directory-entries =
+    { $count ->
+        [one] { $number } entry
+       *[other] { $number } entries
+    }
+console-directory-conflicts = Conflicts
+console-directory-problems = Skipped entries
+console-directory-proposals = Proposed addresses
+    .text = An account keeps its address until its owner confirms the new one, or an administrator does on the person’s page.
+console-directory-link = Link entry
+    .question = Link this entry to { $address }?
+    .entry = Entry
+    .entry-name = Name in the entry
+    .account = Account
+    .account-name = Name of the account
+    .new-account = A new account for { $address }
+    .effect = From then on, the account gets the entry’s name and groups, and is disabled when the entry is disabled or removed.
+console-directory-runs = Last runs
+    .none = There has been no run yet.
+    .by = by { $name }
+    .run = Run
+    .started = Started
+    .result = Result
+    .duration = Duration
+    .no-changes = No changes
+    .waiting =
+        { $count ->
+            [one] { $number } change waiting
+           *[other] { $number } changes waiting
+        }
+    .repeated =
+        { $count ->
+            [one] and { $number } like it before
+           *[other] and { $number } like it before
+        }
+console-directory-kind = Scheduled
+    .preview = Preview
+    .manual = Manual
+    .confirmation = Confirmation
+    .link = Link
+console-directory-outcome = Completed
+    .held = Held
+    .outdated = Not applied
+    .failed = Failed
+    .interrupted = Interrupted
+console-directory-attention = Open the directory
+    .last-administrator = A leaver still has access
+    .adoptions =
+        { $count ->
+            [one] { $number } account waits to be linked to the directory
+           *[other] { $number } accounts wait to be linked to the directory
+        }
+    .conflicts =
+        { $count ->
+            [one] { $number } directory entry has a conflict
+           *[other] { $number } directory entries have a conflict
+        }
+    .unlinked = Until an account is linked, it stays enabled when its owner leaves.
+
 ## Console: groups and pickers
 
 console-no-groups = No groups yet
@@ -3222,6 +3522,9 @@ console-group-name-hint = Up to 32 letters from a to z, digits, dots, dashes and
 console-edit-group = Edit group
 console-group-rename-warning = Applications see this name. If you change it, also change it in those that grant rights by it. Members and access rules in Postern are kept.
 console-group-in-file = A configuration file names this group. To rename or delete it, change the file first.
+console-group-mapped = Directory group
+    .text = Its members join and leave this group with each run. Remove them in the directory. You can add other people here.
+    .fixed = The directory fills this group. To rename or delete it, remove it from ldap.groups first.
 console-group-saved = The group { $name } was saved.
 console-group-renamed = The group { $old } was renamed to { $name }.
 console-delete-group = Delete group
@@ -3675,6 +3978,12 @@ console-event-setup-link-redeemed = { $subject } used the set-up link.
 console-event-signing-keys-rotated = { $actor } rotated the signing keys.
 console-event-store-restored = { $actor } restored a backup.
 console-event-store-upgraded = The data was upgraded from an earlier version.
+console-event-address-proposed = { $actor } proposed the address { $address } for { $subject }.
+console-event-directory-account-added = { $actor } added an account for { $subject }.
+console-event-directory-confirmed = { $actor } confirmed changes from the directory.
+console-event-directory-linked = { $actor } linked { $subject } to the entry { $name }.
+console-event-directory-unlinked = { $actor } unlinked { $subject } from the directory.
+console-event-by-directory = The directory
 console-event-by-command = { $name } (command line)
 console-event-by-demo = The demo’s administrator
 console-event-by-password = Someone with the admin password

@@ -745,6 +745,9 @@ suggest-token = Un jeton matériel vous a été attribué
 suggest-upcoming = Gardez votre accès à { $name }
 suggest-factor = Protégez votre compte
     .text = Quiconque peut lire votre boîte mail peut se connecter à votre place.
+suggest-address = Confirmez votre nouvelle adresse e-mail
+    .text = L’annuaire de votre organisation indique pour vous l’adresse { $address }.
+    .action = Vérifier l’adresse
 suggest-codes = Obtenez des codes de récupération
     .text = Vous n’en avez aucun. Ils vous connectent si vous perdez vos appareils.
     .few = Il vous en reste peu. Ils vous connectent si vous perdez vos appareils.
@@ -1143,6 +1146,10 @@ profile-data-text = Ce qui est conservé à votre sujet.
 profile-export = Une copie de vos données
 profile-account = Compte
 profile-deletion-managed = Pour le supprimer, contactez { $contact }.
+profile-deletion-directory = Vous ne pouvez pas le supprimer, car il suit l’annuaire de votre organisation.
+profile-name-directory = Votre nom provient de l’annuaire de votre organisation. Pour le modifier, contactez { $contact }.
+profile-address-proposed = L’annuaire de votre organisation indique cette adresse pour vous. Confirmez-la avec un code pour l’utiliser ici. Si ce n’est pas la vôtre, contactez { $contact }.
+    .action = Confirmer l’adresse
 lost-title = Téléphone ou clé perdus ?
 lost-intro = Remplacez ce que vous avez perdu, pour que personne ne puisse s’en servir.
 lost-confirm = Confirmez d’abord votre identité. Choisissez ce que vous avez encore.
@@ -2246,8 +2253,8 @@ role-help-desk = Assistance
 role-auditor = Auditeur
 refusal-account-disabled = Ce compte est désactivé
     .text = Contactez { $contact } si vous pensez qu’il s’agit d’une erreur.
-refusal-invitation-expired = Votre invitation n’est plus valable
-    .text = Demandez à la personne qui vous a invité de vous en envoyer une nouvelle.
+refusal-invitation-expired = Il vous faut une invitation valable
+    .text = La vôtre a expiré, a été révoquée ou n’a pas encore été envoyée. Contactez { $contact } pour en recevoir une.
 invitation-title = Votre invitation
 invitation-welcome = Bienvenue
     .name = Bienvenue, { $name }
@@ -2457,6 +2464,42 @@ admin-refusal-no-admin-token = Vous n’avez pas ce jeton d’API. Il a peut-êt
 admin-refusal-not-token-assignee = Cette personne n’a plus ce jeton.
 admin-refusal-token-assigned = Ce jeton est attribué à quelqu’un. Reprenez-le d’abord.
 admin-refusal-last-administrator = C’est le dernier administrateur. Attribuez d’abord le rôle à une autre personne et confirmez sa clé.
+admin-refusal-no-directory = Aucun annuaire n’est connecté. Pour en connecter un, définissez ldap.url et redémarrez Postern.
+admin-refusal-directory-busy = Une synchronisation de l’annuaire est en cours. Réessayez quand elle sera terminée.
+admin-refusal-not-linked = Ce compte n’est pas lié à l’annuaire.
+admin-refusal-name-from-directory = Ce nom provient de l’annuaire. Modifiez-le dans l’annuaire.
+admin-refusal-group-from-directory = L’appartenance au groupe { $name } provient de l’annuaire. Retirez la personne du groupe dans l’annuaire.
+admin-refusal-disabled-by-directory = L’annuaire a désactivé ce compte. Activez la personne dans l’annuaire ou dissociez d’abord le compte.
+admin-refusal-still-in-directory = Cette personne est toujours active dans l’annuaire. Retirez-la d’abord de l’annuaire ou désactivez plutôt le compte.
+directory-read-unreachable = Postern ne peut pas se connecter à l’annuaire. Vérifiez le schéma, l’hôte et le port dans ldap.url, et que le serveur fonctionne.
+directory-read-tls = Aucune connexion sécurisée à l’annuaire n’a pu être établie. Vérifiez le certificat du serveur, ldap.url et ldap.ca_file.
+directory-read-tls-required = L’annuaire n’accepte les mots de passe qu’avec TLS. Utilisez ldaps:// dans ldap.url.
+directory-read-credentials = L’annuaire a refusé les identifiants de Postern. Vérifiez ldap.bind_dn et ldap.bind_password, et que ce compte n’est ni verrouillé ni expiré.
+directory-read-base-not-found = La base de la recherche est introuvable. Vérifiez ldap.base_dn, et que ldap.bind_dn peut la lire.
+directory-read-group-not-found = Un groupe associé est introuvable dans l’annuaire. Corrigez son DN dans ldap.groups, et vérifiez que ldap.bind_dn peut le lire et que ldap.kind est correct.
+directory-read-primary-group = Active Directory ne liste pas les membres d’Utilisateurs du domaine, car c’est le groupe principal de tous. Retirez-le de ldap.groups, puis associez un groupe ordinaire ou ouvrez l’application à tous.
+directory-read-state-unreadable = Une entrée n’indique pas si elle est désactivée. Autorisez ldap.bind_dn à lire userAccountControl, excluez l’entrée avec ldap.user_filter ou corrigez ldap.kind.
+directory-read-size-limit = L’annuaire n’a envoyé qu’une partie des personnes. Relevez sa limite de taille pour ldap.bind_dn, dans OpenLDAP avec size.prtotal=unlimited.
+directory-read-too-many-entries = La recherche trouve plus d’entrées que Postern n’en lit. Restreignez ldap.base_dn ou ldap.user_filter.
+directory-read-timeout = L’annuaire n’a pas répondu à temps. Vérifiez le serveur indiqué dans ldap.url, ou restreignez ldap.base_dn ou ldap.user_filter.
+directory-read-disconnected = La connexion à l’annuaire a été interrompue. Si cela se reproduit, vérifiez le schéma et le port dans ldap.url, ainsi que le journal du serveur.
+directory-read-malformed-answer = La réponse du serveur n’est pas du LDAP valide. Vérifiez l’hôte et le port dans ldap.url.
+directory-read-refused = L’annuaire a refusé une requête. Vérifiez les droits de ldap.bind_dn et le journal du serveur.
+directory-read-with-detail = { $message } Détails : { $detail }
+directory-failure-store = Le stockage de Postern a échoué pendant la synchronisation. Le journal en indique la cause. La prochaine synchronisation reprendra le travail.
+directory-conflict-has-role = Le compte qui a cette adresse a un rôle. Ne les liez que si l’entrée désigne la même personne.
+directory-conflict-recreated = Le compte qui a cette adresse appartenait à une entrée qui n’existe plus. Ne les liez que si la nouvelle entrée désigne la même personne. Le compte conserve ses méthodes de connexion.
+directory-conflict-shared-address = Plusieurs entrées ont cette adresse. Corrigez-la dans l’annuaire ou liez l’entrée à laquelle elle appartient.
+directory-conflict-unverified-address = Le compte qui a cette adresse ne l’a pas vérifiée. Ne les liez que si l’entrée désigne la même personne.
+directory-conflict-address-taken = Le compte qui a cette adresse est lié à une autre entrée. Corrigez l’adresse dans l’annuaire ou dissociez ce compte.
+directory-conflict-address-reserved = Cette adresse est réservée au compte qui l’avait. Libérez l’adresse ou attribuez-en une autre à l’entrée.
+directory-problem-last-administrator = Cette personne est partie mais reste le dernier administrateur, son compte reste donc actif. Attribuez le rôle à une autre personne et confirmez sa clé.
+directory-problem-not-applied = La modification n’a pas pu être appliquée, par exemple parce que le compte a changé pendant la synchronisation. La prochaine synchronisation réessaiera.
+directory-problem-no-id = L’entrée n’a pas d’identifiant stable. Vérifiez ldap.kind, et que ldap.bind_dn peut lire entryUUID ou objectGUID.
+directory-problem-duplicate-id = Une autre entrée a le même identifiant, les deux sont donc ignorées.
+directory-problem-too-many-groups = Un compte peut appartenir à 32 groupes au plus, certains sont donc omis. Associez moins de groupes dans ldap.groups.
+directory-problem-no-address = L’entrée n’a pas d’adresse e-mail valide. Ajoutez-en une, vérifiez que ldap.bind_dn peut lire mail, ou excluez l’entrée avec ldap.user_filter.
+directory-problem-invalid-name = Le nom est trop long ou contient des caractères non autorisés, il n’est donc pas utilisé.
 admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
 admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
 admin-refusal-too-many-emails = Trop d’invitations ou de rappels pour cette boîte aux lettres. Prochain essai : { $time }.
@@ -2728,6 +2771,7 @@ console-people-last-sign-in = Dernière connexion
 console-people-valid-until = Valable jusqu’au { $day }
 console-people-expired-on = Expirée le { $day }
 console-people-invitation-revoked = Révoquée
+console-people-invitation-not-sent = Non envoyée
 console-people-total =
     { $count ->
         [one] { $number } personne
@@ -2794,6 +2838,13 @@ console-bulk-resend =
            *[other] Une invitation est en cours d’envoi à { $count } personnes.
         }
     .result = Invitation en cours d’envoi
+console-bulk-send =
+    .question =
+        { $count ->
+            [one] Envoyer une invitation à { $count } personne ?
+           *[other] Envoyer une invitation à { $count } personnes ?
+        }
+    .text = Le lien est valable { $days } jours.
 console-bulk-revoke =
     .question =
         { $count ->
@@ -2848,6 +2899,9 @@ console-bulk-skipped =
     .revoked = L’invitation a été révoquée.
     .own-account = C’est votre propre compte.
     .has-role = A un rôle : seul un administrateur peut le faire.
+    .directory-group = L’appartenance à ce groupe provient de l’annuaire.
+    .already-sent = Une invitation lui a déjà été envoyée.
+    .not-sent = Aucune invitation ne lui a encore été envoyée.
 console-bulk-remaining = Il en reste { $count }. Vous pourrez continuer après cette étape.
 console-bulk-nothing-to-do = Cela ne changerait rien pour ces personnes.
 console-bulk-nothing-changed = Rien n’a été modifié.
@@ -2936,7 +2990,11 @@ console-person-method = clé d’accès
     .recovery-link = lien de récupération
     .invitation = invitation
 console-reason-disabled = Le compte est désactivé.
+    .operator = Le compte a été désactivé manuellement.
+    .entry-disabled = L’annuaire a désactivé le compte, car l’entrée est désactivée ou a expiré. Activez la personne dans l’annuaire.
+    .entry-missing = L’annuaire a désactivé le compte, car l’entrée a disparu. Rétablissez-la dans l’annuaire, ou dissociez le compte puis activez-le.
 console-reason-invited = L’invitation est valable jusqu’au { $time }.
+console-reason-invitation-not-sent = Aucune invitation n’a encore été envoyée.
 console-reason-invitation-expired = L’invitation a expiré.
 console-reason-invitation-revoked = L’invitation a été révoquée.
 console-reason-waits = Après des tentatives infructueuses, la méthode « { $method } » est bloquée jusqu’au { $time }.
@@ -3010,6 +3068,8 @@ console-person-remind = Envoyer un rappel
     .done = Un rappel est en cours d’envoi à { $address }.
 console-person-resend = Renvoyer l’invitation
     .done = Une nouvelle invitation est en cours d’envoi à { $address }.
+console-person-send = Envoyer l’invitation
+    .done = Une invitation est en cours d’envoi à { $address }.
 console-person-invite-again = Inviter de nouveau
 console-person-revoke-invitation = Révoquer l’invitation
     .question = Révoquer l’invitation de { $name } ?
@@ -3046,16 +3106,42 @@ console-person-disable = Désactiver
     .invited = Son invitation est révoquée.
     .kept = Le compte garde ses méthodes, ses groupes et son historique, et vous pouvez le réactiver. Son adresse ne peut pas servir à créer un autre compte.
     .done = Le compte de { $name } a été désactivé.
+    .directory = L’annuaire a déjà désactivé le compte. Si vous le désactivez aussi, il reste désactivé quand l’annuaire réactive la personne.
 console-person-enable = Activer
     .question = Activer { $name } ?
     .text = La personne peut se reconnecter et ses clés d’API fonctionnent à nouveau. Les anciennes sessions et les anciens mots de passe d’application ne sont pas rétablis.
     .invited = La personne ne s’est jamais connectée : il lui faudra une nouvelle invitation.
     .done = Le compte de { $name } a été activé.
+    .directory = L’annuaire a lui aussi désactivé le compte. Celui-ci reste désactivé jusqu’à ce que l’annuaire active la personne.
+    .done-still-disabled = Le compte de { $name } reste désactivé jusqu’à ce que l’annuaire active la personne.
 console-person-delete = Supprimer le compte
     .question = Supprimer le compte de { $name } ?
     .warning = Cette action est irréversible. En cas de départ, désactivez plutôt le compte.
     .text = Le compte est supprimé avec ses méthodes, ses groupes et ses sessions, et ses clés d’API sont suspendues. Le journal d’audit conserve ses événements.
     .done = Le compte de { $name } a été supprimé.
+    .impossible = Le compte de { $name } ne peut pas encore être supprimé
+console-from-directory = Provient de l’annuaire
+console-person-directory = Annuaire
+    .entry = Entrée
+    .id = ID de l’entrée
+    .enabled = Active
+    .disabled = Désactivée ou expirée
+    .missing = Introuvable
+    .groups = Depuis l’annuaire : { $names }
+console-person-proposal = L’annuaire indique une autre adresse pour cette personne : { $address }. Elle s’applique dès que la personne ou un administrateur la confirme.
+    .review = Vérifier l’adresse
+    .question = Modifier l’adresse de { $name } ?
+    .warning = Les personnes peuvent parfois modifier leur propre entrée dans l’annuaire. Vérifiez auprès de la personne que cette adresse est la sienne.
+    .new-address = La nouvelle adresse est { $address }.
+    .second-factor = La connexion exige toujours son second facteur.
+    .no-second-factor = { $name } n’a pas de second facteur. Quiconque lit la nouvelle boîte mail obtient donc le compte et ses groupes.
+console-person-unlink = Dissocier de l’annuaire
+    .question = Dissocier { $name } de l’annuaire ?
+    .warning = L’annuaire ne désactivera plus ce compte au départ de la personne.
+    .text = Le compte garde son nom et ses groupes, que vous gérez désormais ici.
+    .disabled = Il reste désactivé jusqu’à ce que vous l’activiez.
+    .entry = Tant que l’annuaire contient une entrée avec cette adresse, les prochaines synchronisations peuvent proposer de l’associer de nouveau.
+    .done = Le compte de { $name } a été dissocié de l’annuaire.
 console-person-own-account = Il s’agit de votre propre compte.
 console-person-loses-applications = La personne perd l’accès à { $names }.
 console-person-loses-groups = La personne est retirée de { $names }.
@@ -3094,6 +3180,7 @@ console-person-set-groups = Modifier les groupes
     .joined = { $name } fait maintenant partie de { $joined }.
     .left = { $name } ne fait plus partie de { $left }.
     .both = { $name } fait maintenant partie de { $joined }, et ne fait plus partie de { $left }.
+    .directory-hint = Les groupes déterminent les applications que la personne peut ouvrir. Ceux qui ont un cadenas proviennent de l’annuaire. Modifiez-les dans l’annuaire.
 console-person-role = Rôle
     .none = Aucun
     .help-desk = Invite, débloque et désactive les personnes sans rôle, et rétablit leur accès.
@@ -3185,6 +3272,219 @@ console-settings-features = Fonctions facultatives
     .accounts = Personnes ayant un compte
     .everyone = Tout le monde
 
+## Console: directory
+
+console-directory = Annuaire
+console-directory-none = Aucun annuaire n’est connecté
+    .text = Postern peut reprendre les personnes et les groupes de LDAP ou d’Active Directory. Définissez ldap.url, ldap.base_dn, ldap.bind_dn et ldap.bind_password dans la configuration, puis redémarrez Postern.
+console-directory-action = Synchroniser
+    .test = Tester la connexion
+    .preview = Aperçu
+console-directory-done = La synchronisation n’a rien modifié.
+    .preview = L’aperçu est prêt. Rien n’a été modifié.
+    .changes =
+        { $count ->
+            [one] { $number } modification a été appliquée.
+           *[other] { $number } modifications ont été appliquées.
+        }
+console-directory-health = Pas encore confirmé
+    .failing = En échec
+    .overdue = En retard
+console-directory-not-confirmed = Les comptes ne suivent pas encore l’annuaire
+    .text = Rien ne change tant qu’un administrateur n’a pas confirmé l’aperçu de la première synchronisation.
+console-directory-failing = La synchronisation de l’annuaire échoue de façon répétée
+    .text = Les personnes parties gardent leur accès jusqu’à ce qu’une synchronisation réussisse. Corrigez ce que signalent les dernières synchronisations, puis recommencez.
+console-directory-overdue = La synchronisation de l’annuaire est en retard
+    .text = Aucune synchronisation n’a commencé depuis trois intervalles, des personnes parties ont donc peut-être encore accès. Synchronisez maintenant et cherchez « directory » dans le journal du serveur.
+console-directory-first-run = C’est la première synchronisation
+    .text = Vérifiez ces modifications. Une fois celles-ci confirmées, les comptes suivent l’annuaire automatiquement.
+console-directory-empty = L’annuaire n’a renvoyé personne
+    .text = C’est presque toujours une erreur, personne n’a donc été désactivé. Vérifiez ldap.base_dn, ldap.user_filter, ldap.kind et ce que ldap.bind_dn peut lire.
+console-directory-mass-change = Un nombre inhabituel de personnes perdraient un accès
+    .text = Elles le gardent jusqu’à ce qu’un administrateur confirme les modifications. S’il s’agit d’une erreur, corrigez l’annuaire, ldap.user_filter ou ldap.groups.
+console-directory-adoptions = Des comptes existants correspondent à des entrées de l’annuaire
+    .text = Vérifiez que chaque entrée désigne la même personne. Un compte lié reçoit le nom et les groupes de son entrée, et est désactivé avec elle.
+console-directory-outdated = La confirmation n’a pas été appliquée
+    .text = L’annuaire ou les comptes ont changé depuis l’aperçu. Vérifiez ce qui est maintenant en attente et confirmez à nouveau.
+console-directory-link-outdated = L’entrée n’a pas été liée
+    .text = L’entrée ou le compte a changé depuis la détection du conflit. Cette page montre l’état actuel.
+console-directory-failed = La dernière synchronisation a échoué
+    .test = Le test de connexion a échoué
+    .preview = L’aperçu a échoué
+console-directory-interrupted = La dernière synchronisation a été interrompue
+    .text = Postern s’est arrêté avant la fin. Relancez-la pour voir ce qui reste.
+console-directory-scheduled-run = Une synchronisation planifiée lit l’annuaire
+    .text = Rechargez cette page pour voir son résultat.
+console-directory-progress = En cours
+    .reading = Lecture de l’annuaire…
+    .applied = Modifications appliquées : { $done } sur { $total }
+    .hint = Cette page se recharge jusqu’à la fin de la synchronisation, qui continue si vous la quittez.
+console-directory-connection = Connexion
+    .server = Serveur
+    .interval = Intervalle
+    .last-success = Dernier succès
+console-directory-next-run = Prochaine fois
+    .due = maintenant
+    .in = dans { $duration }
+console-directory-invitations = Invitations
+    .on = Envoyées aux arrivants
+    .off = Non envoyées
+console-directory-test = Test de connexion
+    .works = La connexion fonctionne.
+    .entries = Entrées
+    .with-id = Avec un identifiant stable
+    .with-address = Avec une adresse e-mail
+    .disabled = Désactivées ou expirées
+    .groups =
+        { $count ->
+            [one] { $number } groupe associé
+           *[other] { $number } groupes associés
+        }
+    .members =
+        { $count ->
+            [one] { $number } membre
+           *[other] { $number } membres
+        }
+console-directory-warning = La recherche n’a trouvé personne. Vérifiez ldap.base_dn, ldap.user_filter et ce que ldap.bind_dn peut lire.
+    .no-ids = Aucune entrée n’a d’identifiant stable. Vérifiez ldap.kind, et que ldap.bind_dn peut lire entryUUID ou objectGUID.
+    .no-addresses = Aucune entrée n’a d’adresse e-mail. Vérifiez que ldap.bind_dn peut lire mail.
+    .empty-groups = Aucun membre n’a été trouvé pour { $names }. Vérifiez ldap.groups, et que ldap.bind_dn peut lire les membres.
+console-directory-waiting = En attente de confirmation
+    .reader = Seul un administrateur peut confirmer ces modifications.
+console-directory-confirm =
+    { $count ->
+        [one] Appliquer { $number } modification
+       *[other] Appliquer { $number } modifications
+    }
+    .disable =
+        { $count ->
+            [one] Désactiver { $number } compte
+           *[other] Désactiver { $number } comptes
+        }
+    .disable-and-more =
+        { $count ->
+            [one] Désactiver { $number } compte et appliquer le reste
+           *[other] Désactiver { $number } comptes et appliquer le reste
+        }
+    .groups =
+        { $count ->
+            [one] Retirer l’accès et appliquer { $number } modification
+           *[other] Retirer l’accès et appliquer { $number } modifications
+        }
+    .adopt =
+        { $count ->
+            [one] Lier { $number } compte
+           *[other] Lier { $number } comptes
+        }
+console-directory-changes = Modifications
+    .preview = Une synchronisation modifierait
+    .applied = Modifié par la dernière synchronisation
+    .none = Aucun compte ne serait modifié.
+console-directory-count =
+    { $count ->
+        [one] { $number } mise à jour
+       *[other] { $number } mises à jour
+    }
+    .disable =
+        { $count ->
+            [one] { $number } départ
+           *[other] { $number } départs
+        }
+    .adopt =
+        { $count ->
+            [one] { $number } liaison à un compte existant
+           *[other] { $number } liaisons à des comptes existants
+        }
+    .enable =
+        { $count ->
+            [one] { $number } retour
+           *[other] { $number } retours
+        }
+    .create =
+        { $count ->
+            [one] { $number } arrivée
+           *[other] { $number } arrivées
+        }
+console-directory-effect = Perd tout accès
+    .missing = Introuvable dans l’annuaire
+    .disabled = Entrée désactivée dans l’annuaire
+    .enabled = Entrée de nouveau active dans l’annuaire
+    .leaves = Quitte { $groups }
+    .joins = Rejoint { $groups }
+    .renamed = Reçoit ce nom
+console-directory-proposed = L’annuaire propose { $address }
+console-directory-new-groups = Nouveaux groupes : { $names }
+console-directory-joiners = Chaque arrivant reçoit un compte et une invitation par e-mail.
+    .not-emailed = Les arrivants reçoivent un compte mais pas d’e-mail, car ldap.invite est désactivé. Leurs invitations peuvent être envoyées depuis la liste des personnes.
+console-directory-more =
+    { $count ->
+        [one] Et { $number } autre.
+       *[other] Et { $number } autres.
+    }
+    .command =
+        { $count ->
+            [one] Et { $number } autre : { $command }
+           *[other] Et { $number } autres : { $command }
+        }
+console-directory-entries =
+    { $count ->
+        [one] { $number } entrée
+       *[other] { $number } entrées
+    }
+console-directory-conflicts = Conflits
+console-directory-problems = Entrées ignorées
+console-directory-proposals = Adresses proposées
+    .text = Un compte garde son adresse jusqu’à ce que la personne confirme la nouvelle, ou qu’un administrateur le fasse sur la page de cette personne.
+console-directory-link = Lier l’entrée
+    .question = Lier cette entrée à { $address } ?
+    .entry = Entrée
+    .entry-name = Nom dans l’entrée
+    .account = Compte
+    .account-name = Nom du compte
+    .new-account = Un nouveau compte pour { $address }
+    .effect = Le compte reçoit dès lors le nom et les groupes de l’entrée, et il est désactivé quand l’entrée est désactivée ou supprimée.
+console-directory-runs = Dernières synchronisations
+    .none = Il n’y a pas encore eu de synchronisation.
+    .by = par { $name }
+    .run = Type
+    .started = Début
+    .result = Résultat
+    .duration = Durée
+    .no-changes = Aucune modification
+    .waiting =
+        { $count ->
+            [one] { $number } modification en attente
+           *[other] { $number } modifications en attente
+        }
+    .repeated =
+        { $count ->
+            [one] et { $number } identique avant
+           *[other] et { $number } identiques avant
+        }
+console-directory-kind = Planifiée
+    .preview = Aperçu
+    .manual = Manuelle
+    .confirmation = Confirmation
+    .link = Liaison
+console-directory-outcome = Terminée
+    .held = En attente
+    .outdated = Non appliquée
+    .failed = Échec
+    .interrupted = Interrompue
+console-directory-attention = Ouvrir l’annuaire
+    .last-administrator = Une personne partie a encore accès
+    .adoptions =
+        { $count ->
+            [one] { $number } compte attend d’être lié à l’annuaire
+           *[other] { $number } comptes attendent d’être liés à l’annuaire
+        }
+    .conflicts =
+        { $count ->
+            [one] { $number } entrée de l’annuaire est en conflit
+           *[other] { $number } entrées de l’annuaire sont en conflit
+        }
+    .unlinked = Tant qu’un compte n’est pas lié, il reste actif quand la personne part.
+
 ## Console: groups and pickers
 
 console-no-groups = Aucun groupe pour le moment
@@ -3221,6 +3521,9 @@ console-group-name-hint = Jusqu’à 32 lettres de a à z, chiffres, points, tir
 console-edit-group = Modifier le groupe
 console-group-rename-warning = Les applications voient ce nom. Si vous le changez, changez-le aussi dans celles qui s’en servent pour accorder des droits. Les membres et les règles d’accès dans Postern sont conservés.
 console-group-in-file = Un fichier de configuration mentionne ce groupe. Pour le renommer ou le supprimer, modifiez d’abord le fichier.
+console-group-mapped = Groupe de l’annuaire
+    .text = Ses membres sont repris à chaque synchronisation. Retirez-les dans l’annuaire. Vous pouvez ajouter d’autres personnes ici.
+    .fixed = L’annuaire alimente ce groupe. Pour le renommer ou le supprimer, retirez-le d’abord de ldap.groups.
 console-group-saved = Le groupe { $name } a été enregistré.
 console-group-renamed = Le groupe { $old } a été renommé en { $name }.
 console-delete-group = Supprimer le groupe
@@ -3674,6 +3977,12 @@ console-event-setup-link-redeemed = { $subject } a utilisé le lien de configura
 console-event-signing-keys-rotated = { $actor } a renouvelé les clés de signature.
 console-event-store-restored = { $actor } a restauré une sauvegarde.
 console-event-store-upgraded = Les données ont été migrées depuis une version antérieure.
+console-event-address-proposed = { $actor } a proposé l’adresse { $address } pour { $subject }.
+console-event-directory-account-added = { $actor } a ajouté un compte pour { $subject }.
+console-event-directory-confirmed = { $actor } a confirmé des modifications de l’annuaire.
+console-event-directory-linked = { $actor } a lié { $subject } à l’entrée { $name }.
+console-event-directory-unlinked = { $actor } a dissocié { $subject } de l’annuaire.
+console-event-by-directory = L’annuaire
 console-event-by-command = { $name } (ligne de commande)
 console-event-by-demo = L’administrateur de la démo
 console-event-by-password = Quelqu’un avec le mot de passe d’administration

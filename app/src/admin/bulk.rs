@@ -22,6 +22,8 @@ pub const MAX_BULK: usize = 500;
 pub enum BulkAction {
     AddToGroup,
     RemoveFromGroup,
+    /// Sends the first invitation to joiners from the directory.
+    SendInvitation,
     ResendInvitation,
     RevokeInvitation,
     /// Asks for a second factor.
@@ -30,11 +32,12 @@ pub enum BulkAction {
 }
 
 impl BulkAction {
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 7] = [
         Self::AddToGroup,
         Self::Remind,
         Self::Disable,
         Self::RemoveFromGroup,
+        Self::SendInvitation,
         Self::ResendInvitation,
         Self::RevokeInvitation,
     ];
@@ -43,6 +46,7 @@ impl BulkAction {
         match self {
             Self::AddToGroup => "add-group",
             Self::RemoveFromGroup => "remove-group",
+            Self::SendInvitation => "send-invitation",
             Self::ResendInvitation => "resend-invitation",
             Self::RevokeInvitation => "revoke-invitation",
             Self::Remind => "remind",
@@ -73,11 +77,17 @@ pub enum Selection {
 pub enum Skip {
     AlreadyMember,
     NotMember,
+    /// The directory gives the person this group.
+    GroupFromDirectory,
     AlreadyDisabled,
     /// The person has signed in, so there is no invitation any more.
     Accepted,
     /// The invitation was revoked, or has ended with its sender's role.
     Revoked,
+    /// The person has been sent an invitation before.
+    AlreadySent,
+    /// The person has never been sent an invitation.
+    NotSent,
     /// Operators who disabled themselves could not finish the action.
     OwnAccount,
     /// The account has a role, and the operator may not manage roles.
@@ -218,7 +228,9 @@ impl AdminService {
         match action {
             BulkAction::AddToGroup => self.change_groups(&id, std::slice::from_ref(group?), &[]).await?,
             BulkAction::RemoveFromGroup => self.remove_from_group(&id, group?).await?,
-            BulkAction::ResendInvitation => self.resend_invitation(&address?).await.map(drop)?,
+            BulkAction::SendInvitation | BulkAction::ResendInvitation => {
+                self.resend_invitation(&address?).await.map(drop)?;
+            }
             BulkAction::RevokeInvitation => self.revoke_invitation(&address?).await?,
             BulkAction::Remind => self.remind(&id, &Reminder::SECOND_FACTOR).await?,
             BulkAction::Disable => self.disable(&id).await?,
@@ -248,17 +260,20 @@ impl AdminService {
 
     /// Returns why the action makes no sense for a person.
     fn skip(&self, action: BulkAction, group: Option<&Group>, id: UserId, user: &User) -> Option<Skip> {
-        let is_member = group.zip(user.account.as_ref()).map(|(group, account)| account.groups.contains(&group.id));
+        let account = user.account.as_ref()?;
+        let is_member = group.map(|group| account.groups.contains(&group.id));
         match action {
             BulkAction::AddToGroup => is_member?.then_some(Skip::AlreadyMember),
+            BulkAction::RemoveFromGroup if account.has_group_from_directory(group?.id) => {
+                Some(Skip::GroupFromDirectory)
+            }
             BulkAction::RemoveFromGroup => (!is_member?).then_some(Skip::NotMember),
-            BulkAction::ResendInvitation | BulkAction::RevokeInvitation => match user.invitation() {
-                _ if user.is_disabled() => Some(Skip::AlreadyDisabled),
-                None => Some(Skip::Accepted),
-                Some(invitation) => invitation.is_revoked.then_some(Skip::Revoked),
-            },
+            BulkAction::SendInvitation | BulkAction::ResendInvitation | BulkAction::RevokeInvitation => {
+                skip_invitation(action, user)
+            }
             BulkAction::Remind => Reminder::SECOND_FACTOR.check(user).err().map(Skip::Refused),
-            BulkAction::Disable if user.is_disabled() => Some(Skip::AlreadyDisabled),
+            // An account that only the directory has disabled would be enabled again with its entry.
+            BulkAction::Disable if account.disabled_at.is_some() => Some(Skip::AlreadyDisabled),
             BulkAction::Disable => (self.actor().id == Some(id)).then_some(Skip::OwnAccount),
         }
     }
@@ -272,6 +287,19 @@ impl AdminService {
     async fn load_users(&self, ids: &[UserId]) -> Result<HashMap<UserId, User>, InternalError> {
         let accounts = self.repository.load_accounts(ids).await?;
         Ok(accounts.into_iter().map(|FoundAccount { id, user }| (id, user)).collect())
+    }
+}
+
+/// Returns why an action on invitations makes no sense for a person.
+fn skip_invitation(action: BulkAction, user: &User) -> Option<Skip> {
+    match user.invitation() {
+        _ if user.is_disabled() => Some(Skip::AlreadyDisabled),
+        None => Some(Skip::Accepted),
+        Some(invitation) if invitation.is_revoked => Some(Skip::Revoked),
+        Some(invitation) if action == BulkAction::SendInvitation => {
+            (!invitation.is_unsent).then_some(Skip::AlreadySent)
+        }
+        Some(invitation) => invitation.is_unsent.then_some(Skip::NotSent),
     }
 }
 

@@ -21,7 +21,7 @@ use super::error::{AdminRefusal, Result, UseCaseError};
 use super::inspect::second_factors;
 use super::last_email::{EmailStatus, LastEmail};
 use super::service::{AccountRef, AdminService, has_confirmed_key};
-use super::views::{Diagnosis, Reason, SignInMethod};
+use super::views::{Diagnosis, DisabledBy, Reason, SignInMethod};
 use crate::users::records::RecoveryTicket;
 use crate::users::{FoundAccount, address_of, is_upheld, is_valid_invitation};
 
@@ -107,9 +107,16 @@ impl AdminService {
     ) -> Result<Findings> {
         let user = &found.user;
         if user.is_disabled() {
-            return Ok(Findings { methods: Vec::new(), reasons: vec![Reason::Disabled] });
+            let reasons = user.account.iter().flat_map(DisabledBy::of).map(|by| match by {
+                DisabledBy::Operator => Reason::Disabled,
+                DisabledBy::Directory => Reason::DisabledByDirectory,
+            });
+            return Ok(Findings { methods: Vec::new(), reasons: reasons.collect() });
         }
         let Findings { mut methods, mut reasons } = match user.invitation() {
+            Some(_) if user.account.as_ref().is_some_and(Account::has_unsent_invitation) => {
+                Findings { methods: Vec::new(), reasons: vec![Reason::InvitationNotSent] }
+            }
             Some(invitation) => self.examine_invitation(*invitation).await?,
             None => self.examine_factors(found).await?,
         };

@@ -96,6 +96,20 @@ pub enum AdminRefusal {
     GroupInFile(GroupName),
     TooManyGroups,
     LastAdministrator,
+    /// `ldap.url` is not set.
+    NoDirectory,
+    /// Another directory run is in progress.
+    DirectoryBusy,
+    /// The account does not follow the directory.
+    NotLinked,
+    /// The directory sets the account's name.
+    NameFromDirectory,
+    /// The directory gives the account this group.
+    GroupFromDirectory(GroupName),
+    /// Only the directory has disabled the account, so no operator can enable it.
+    DisabledByDirectory,
+    /// The account cannot be deleted while its entry is enabled.
+    StillInDirectory,
     /// The mail server did not accept a test email. `reply` is its reply, or why there was none.
     TestEmailFailed {
         reply: String,
@@ -183,6 +197,13 @@ impl AdminRefusal {
                 t!("admin-refusal-too-many-emails", time = crate::i18n::time::day_and_time(*until))
             }
             Self::LastAdministrator => t!("admin-refusal-last-administrator"),
+            Self::NoDirectory => t!("admin-refusal-no-directory"),
+            Self::DirectoryBusy => t!("admin-refusal-directory-busy"),
+            Self::NotLinked => t!("admin-refusal-not-linked"),
+            Self::NameFromDirectory => t!("admin-refusal-name-from-directory"),
+            Self::GroupFromDirectory(name) => t!("admin-refusal-group-from-directory", name = name.as_str()),
+            Self::DisabledByDirectory => t!("admin-refusal-disabled-by-directory"),
+            Self::StillInDirectory => t!("admin-refusal-still-in-directory"),
             Self::Invalid(field) | Self::Shared(Refusal::BadSetting(field)) => crate::import::invalid(field),
             Self::InvalidGroup(name) => t!("import-invalid-group", name = name),
             Self::TooMany => t!("admin-refusal-too-many"),
@@ -261,6 +282,7 @@ impl ToProblem for AdminRefusal {
             | Self::NoApplication
             | Self::NoGroup(_)
             | Self::NoPreviousSecret
+            | Self::NoDirectory
             | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
@@ -291,6 +313,12 @@ impl ToProblem for AdminRefusal {
             | Self::HardwareTokenAssigned
             | Self::NotTokenAssignee
             | Self::LastAdministrator
+            | Self::DirectoryBusy
+            | Self::NotLinked
+            | Self::NameFromDirectory
+            | Self::GroupFromDirectory(_)
+            | Self::DisabledByDirectory
+            | Self::StillInDirectory
             | Self::TestEmailFailed { .. }
             | Self::TooManyEmails { .. }
             | Self::TooMany

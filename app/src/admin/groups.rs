@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
-use postern_core::model::{Group, GroupId, GroupName};
+use postern_core::model::{Account, Group, GroupId, GroupName, MAX_MEMBERSHIPS};
 use postern_core::rules::gate::{Requirement, Rule};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,9 +16,6 @@ use super::service::{AccountRef, AdminService, account_mut, record_change};
 use crate::applications::{Application, Catalog, Groups, checked_description};
 use crate::audit::{Action, detail};
 use crate::import::quoted;
-
-/// The maximum number of groups of one account. Forward auth sends them all in one header.
-pub(super) const MAX_MEMBERSHIPS: usize = 32;
 
 /// A group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, ToSchema)]
@@ -34,6 +31,8 @@ pub struct GroupView {
     pub members: usize,
     /// The names of the applications that admit the group.
     pub applications: Vec<String>,
+    /// The distinguished name of the directory's group whose members it gets, or null unless `ldap.groups` maps it.
+    pub directory_dn: Option<String>,
 }
 
 /// A group, with what depends on it.
@@ -130,7 +129,7 @@ impl AdminService {
             name: group.name.clone(),
             group: self.group_view(&catalog, group).await?,
             applications,
-            is_in_file: check_not_in_file(&catalog, &group.name).is_err(),
+            is_in_file: self.check_not_in_file(&catalog, &group.name).is_err(),
         })
     }
 
@@ -148,7 +147,7 @@ impl AdminService {
             let catalog = self.registry.read(&mut tx).await?;
             self.stage_new_group(&mut tx, catalog.groups(), &group)?;
             if tx.commit().await? {
-                return Ok(view(&group, 0, &applications_by_group(&catalog)));
+                return Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)));
             }
         }
     }
@@ -168,8 +167,8 @@ impl AdminService {
             // A file still matches a name whose case has changed.
             if name != current.name {
                 check_available(catalog.groups(), &name)?;
-                check_not_in_file(&catalog, &current.name)?;
-                check_not_in_file(&catalog, &name)?;
+                self.check_not_in_file(&catalog, &current.name)?;
+                self.check_not_in_file(&catalog, &name)?;
             }
             let is_renamed = name.as_str() != current.name.as_str();
             let detail = if is_renamed { detail::renaming(&current.name, &name) } else { name.to_string() };
@@ -195,7 +194,7 @@ impl AdminService {
             let catalog = self.registry.read(&mut tx).await?;
             let group = find_group(catalog.groups(), group)?;
             let view = self.group_view(&catalog, group).await?;
-            check_not_in_file(&catalog, &group.name)?;
+            self.check_not_in_file(&catalog, &group.name)?;
             if !view.applications.is_empty() {
                 return Err(AdminRefusal::GroupInUse(view.applications.into_iter().take(10).collect()).into());
             }
@@ -227,8 +226,8 @@ impl AdminService {
     /// Adds an account to some groups and removes it from others, in one commit. Its other groups stay.
     ///
     /// # Errors
-    /// `NoGroup` unless all these groups exist, and `TooMany` if the account would be in more than 32. Otherwise see
-    /// [`Self::apply`].
+    /// `NoGroup` unless all these groups exist, `GroupFromDirectory` for leaving one that the directory gives, and `TooMany`
+    /// if the account would be in more than 32. Otherwise see [`Self::apply`].
     pub async fn change_groups(&self, account: AccountRef<'_>, join: &[GroupName], leave: &[GroupName]) -> Result<()> {
         self.commit_memberships(account, MembershipChange { create: &[], join, leave }).await.map(drop)
     }
@@ -240,7 +239,7 @@ impl AdminService {
         loop {
             let mut edit = self.edit(&mut tx, id).await?;
             let StagedGroups { created, all, .. } = self.stage_groups(&mut tx, change.create).await?;
-            let changes = change.apply(&mut account_mut(&mut edit.user)?.groups, &all)?;
+            let changes = change.apply(account_mut(&mut edit.user)?, &all)?;
             if changes.is_empty() {
                 return Ok(false);
             }
@@ -283,6 +282,15 @@ impl AdminService {
         Ok(self.audit.stage(tx, self.event(Action::GroupCreated).detail(&group.name))?)
     }
 
+    /// Files name groups, so a change of name would change whom they admit, or which group the directory fills.
+    fn check_not_in_file(&self, catalog: &Catalog, name: &GroupName) -> Result<(), AdminRefusal> {
+        let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement);
+        let in_apps = catalog.declarations().applications.iter().map(|application| &application.requirement);
+        let is_named = in_rules.chain(in_apps).flat_map(Requirement::groups).any(|group| group == name);
+        let is_mapped = self.directory.mapping(name).is_some();
+        if is_named || is_mapped { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
+    }
+
     async fn group_view(&self, catalog: &Catalog, group: &Group) -> Result<GroupView> {
         Ok(self.group_views(catalog, vec![group]).await?.remove(0))
     }
@@ -291,8 +299,26 @@ impl AdminService {
         let mut members = HashMap::<GroupId, usize>::new();
         self.people.for_each(|_, row| row.groups.iter().for_each(|id| *members.entry(*id).or_default() += 1)).await?;
         let applications = applications_by_group(catalog);
-        let view = |group: &Group| view(group, members.get(&group.id).copied().unwrap_or_default(), &applications);
+        let view = |group: &Group| {
+            self.describe_group(group, members.get(&group.id).copied().unwrap_or_default(), &applications)
+        };
         Ok(groups.into_iter().map(view).collect())
+    }
+
+    fn describe_group(
+        &self,
+        group: &Group,
+        members: usize,
+        applications: &BTreeMap<GroupName, Vec<&Application>>,
+    ) -> GroupView {
+        GroupView {
+            id: group.id.to_string(),
+            name: group.name.to_string(),
+            description: group.description.clone(),
+            members,
+            applications: applications.get(&group.name).into_iter().flatten().map(|it| it.name.clone()).collect(),
+            directory_dn: self.directory.mapping(&group.name).map(|mapping| mapping.dn.clone()),
+        }
     }
 }
 
@@ -306,8 +332,13 @@ struct MembershipChange<'a> {
 }
 
 impl MembershipChange<'_> {
-    /// Changes the sorted `ids` of an account's groups, and returns those that it has left and joined.
-    fn apply<'g>(self, ids: &mut Vec<GroupId>, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
+    /// Changes an account's groups, and returns those that it has left and joined.
+    fn apply<'g>(self, account: &mut Account, groups: &'g Groups) -> Result<Vec<(Action, &'g Group)>, AdminRefusal> {
+        let mut leaving = self.leave.iter().filter_map(|name| groups.find(name));
+        if let Some(group) = leaving.find(|group| account.has_group_from_directory(group.id)) {
+            return Err(AdminRefusal::GroupFromDirectory(group.name.clone()));
+        }
+        let ids = &mut account.groups;
         let mut changes = Vec::new();
         ids.retain(|id| !groups.is_deleted(*id));
         for name in self.leave {
@@ -333,16 +364,6 @@ impl MembershipChange<'_> {
     }
 }
 
-fn view(group: &Group, members: usize, applications: &BTreeMap<GroupName, Vec<&Application>>) -> GroupView {
-    GroupView {
-        id: group.id.to_string(),
-        name: group.name.to_string(),
-        description: group.description.clone(),
-        members,
-        applications: applications.get(&group.name).into_iter().flatten().map(|it| it.name.clone()).collect(),
-    }
-}
-
 fn applications_by_group(catalog: &Catalog) -> BTreeMap<GroupName, Vec<&Application>> {
     let mut applications = BTreeMap::<GroupName, Vec<&Application>>::new();
     for application in catalog.applications() {
@@ -359,12 +380,4 @@ fn find_group<'g>(groups: &'g Groups, name: &GroupName) -> Result<&'g Group, Adm
 
 fn check_available(groups: &Groups, name: &GroupName) -> Result<(), AdminRefusal> {
     groups.find(name).map_or(Ok(()), |other| Err(AdminRefusal::GroupNameTaken(other.name.clone())))
-}
-
-/// Files name groups, so a change of name would change whom they admit.
-fn check_not_in_file(catalog: &Catalog, name: &GroupName) -> Result<(), AdminRefusal> {
-    let in_rules = catalog.gate().rules.iter().filter_map(Rule::requirement);
-    let in_apps = catalog.declarations().applications.iter().map(|application| &application.requirement);
-    let is_named = in_rules.chain(in_apps).flat_map(Requirement::groups).any(|group| group == name);
-    if is_named { Err(AdminRefusal::GroupInFile(name.clone())) } else { Ok(()) }
 }

@@ -8,9 +8,10 @@ use super::last_email::LastEmail;
 use super::operation::parse;
 use super::service::{AccountRef, AdminService};
 use super::views::{
-    AccountPage, AccountState, AccountSummary, AccountView, EventView, FactorView, PAGE_SIZE, SessionView,
+    AccountPage, AccountState, AccountSummary, AccountView, DisabledBy, EventView, FactorView, PAGE_SIZE, SessionView,
 };
 use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
+use crate::directory::LinkView;
 use crate::hardware_tokens::HardwareTokens;
 use crate::import::non_blank;
 use crate::users::records::{EmailRecord, PeopleCursor};
@@ -156,13 +157,15 @@ impl AdminService {
             address: (&address).into(),
             created_at: account.created_at.rfc3339(),
             last_used_at: (!user.is_invited()).then(|| last_used_at.rfc3339()),
-            disabled_at: account.disabled_at.map(Timestamp::rfc3339),
+            disabled_at: account.disabled_since().map(Timestamp::rfc3339),
             role: user.role().map(|grant| grant.role),
             factors: second_factors(user).map(|record| record.kind.to_string()).collect(),
             sessions: sessions.len(),
             app_passwords: account.app_passwords.len(),
             groups: groups.names(&account.groups),
             last_email: last_email.map(|record| LastEmail::new(record, self.backend.now())),
+            directory: LinkView::of(user, groups),
+            has_unsent_invitation: account.has_unsent_invitation(),
         }))
     }
 
@@ -202,6 +205,9 @@ impl AdminService {
             role: summary.role,
             groups: summary.groups,
             last_email: summary.last_email,
+            disabled_by: user.account.iter().flat_map(DisabledBy::of).collect(),
+            directory: summary.directory,
+            has_unsent_invitation: summary.has_unsent_invitation,
             factors,
             unconfirmed_tokens: HardwareTokens::unconfirmed(user).map(|token| token.serial.clone()).collect(),
             sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),

@@ -6,7 +6,8 @@ use std::sync::Arc;
 use postern_core::engine::{Paged, Transaction};
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts, SupportAccounts};
 use postern_core::model::{
-    Account, EmailAddress, FactorRecord, GroupName, Language, PendingInvitation, Refusal, User, UserId, UserName,
+    Account, EmailAddress, FactorRecord, GroupId, GroupName, Language, MAX_MEMBERSHIPS, PendingInvitation, Refusal,
+    User, UserId, UserName,
 };
 use postern_core::rules::limits;
 use serde_json::json;
@@ -315,7 +316,7 @@ impl AdminService {
         let is_from_administrator = self.has(ManageAccounts);
         let invitation = if is_from_administrator || !has_administrators_grants(&edit.user) {
             if earlier_groups == EarlierGroups::Replace || !groups.ids.is_empty() {
-                account_mut(&mut edit.user)?.groups.clone_from(&groups.ids);
+                replace_groups(account_mut(&mut edit.user)?, &groups.ids)?;
             }
             self.apply_invitee(tx, &mut edit, invitee).await?;
             PendingInvitation {
@@ -326,6 +327,7 @@ impl AdminService {
                 resent_by: None,
                 link_nonce: None,
                 is_rejected: false,
+                is_unsent: false,
             }
         } else {
             // The help desk can only send an administrator's invitation again.
@@ -348,10 +350,15 @@ impl AdminService {
     /// Gives an invited account the names and the language of `invitee`.
     async fn apply_invitee(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>, invitee: &Invitee) -> Result<()> {
         let account = account_mut(&mut edit.user)?;
+        let changes_name = invitee.display_name.is_some() && invitee.display_name != account.display_name;
+        if changes_name && account.has_name_from_directory() {
+            return Err(AdminRefusal::NameFromDirectory.into());
+        }
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
         account.language = invitee.language;
-        let is_newly_vouched_for =
-            self.has(ManageAccounts) && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
+        let is_newly_vouched_for = self.has(ManageAccounts)
+            && account.directory.is_none()
+            && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
         if invitee.user_name.is_some() || is_newly_vouched_for {
             account.user_name = self.user_name_for(tx, edit.id, invitee).await?;
         }
@@ -423,7 +430,8 @@ impl AdminService {
         let link = self.backend.seal_link(INVITATION, &tables::invitation_ticket(), &ticket)?;
         let account = account_mut(&mut edit.user)?;
         let link_nonce = Some(ticket.nonce);
-        account.invitation = Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, ..invitation });
+        account.invitation =
+            Some(PendingInvitation { expires_at, link_nonce, is_rejected: false, is_unsent: false, ..invitation });
         let mut event = self.event(Action::InvitationSent).address(&address);
         let names: Vec<String> = groups.names(&account.groups).into_iter().map(String::from).collect();
         event.detail = (!names.is_empty()).then(|| names.join(" "));
@@ -435,6 +443,11 @@ impl AdminService {
         edit.effects.audit.push(event.about(edit.id, &edit.user));
         Ok(Invitation::of(&edit.user, groups, now).ok_or(AdminRefusal::NoInvitation)?)
     }
+}
+
+fn replace_groups(account: &mut Account, groups: &[GroupId]) -> Result<(), AdminRefusal> {
+    account.replace_operator_groups(groups);
+    if account.groups.len() > MAX_MEMBERSHIPS { Err(AdminRefusal::TooMany) } else { Ok(()) }
 }
 
 /// Returns whether an invited account has something that only an administrator can give.

@@ -3,12 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use postern_core::model::{EmailAddress, GroupName, Language};
+use postern_core::model::{EmailAddress, GroupName, Language, MAX_MEMBERSHIPS};
 use serde::Deserialize;
 use utoipa::ToSchema;
 
 use super::error::AdminRefusal;
-use super::groups::MAX_MEMBERSHIPS;
 use crate::import::{Csv, Field, FileProblem, Row, column_key, non_blank, quoted};
 use crate::users::{Invitee, checked_display_name};
 

@@ -10,6 +10,7 @@
 //! | `applications`, `impact`, `groups` | changing who may open what, and whom that affects |
 //! | `digest`, `reviewed_change` | tying a confirmation to its preview, and saving a reviewed change |
 //! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
+//! | `directory` | directory runs, and applying their plans |
 //! | `overview` | the figures and the checklist of the console's first page |
 //! | `email`, `last_email` | the last email to each person, and test emails |
 //! | `application_profile` | what the console shows about an application |
@@ -30,6 +31,7 @@ mod bulk;
 mod console;
 mod diagnosis;
 mod digest;
+mod directory;
 mod email;
 mod error;
 mod groups;
@@ -64,6 +66,7 @@ pub use auth::{Admin, AdminAuthenticator, Login};
 pub use bulk::{BulkAction, BulkEntry, BulkPreview, BulkResults, MAX_BULK, Selection, Skip};
 #[cfg(test)]
 pub(crate) use console::samples::samples;
+pub use directory::{DirectoryDetails, DirectoryRequest, DirectoryRun, RunResult};
 pub use email::{MailStatus, RejectedInvitations};
 pub use error::{AdminRefusal, Result, UseCaseError};
 pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupView};
@@ -79,8 +82,8 @@ pub use reminders::Reminder;
 pub use service::{AccountRef, AdminService};
 pub use tables::LogFilter;
 pub use views::{
-    AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, EventView, FactorView,
-    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
+    AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView,
+    FactorView, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
     SignInMethod, TokenImportReport,
 };
 

@@ -94,7 +94,8 @@ impl AdminService {
 
 impl ListedPerson {
     fn new(account: AccountSummary, FoundAccount { user, .. }: &FoundAccount, mut actions: Vec<BulkAction>) -> Self {
-        actions.retain(|action| *action != BulkAction::RemoveFromGroup || !account.groups.is_empty());
+        let can_leave_a_group = account.groups.iter().any(|group| !account.has_group_from_directory(group));
+        actions.retain(|action| *action != BulkAction::RemoveFromGroup || can_leave_a_group);
         let active = user.account.as_ref().filter(|_| !user.is_invited());
         Self {
             account,

@@ -12,6 +12,7 @@ use crate::applications::{Monitor, Registry};
 use crate::audit::{Action, AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::clients::{Clients, Suspension};
+use crate::directory::DirectorySync;
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
 use crate::hardware_tokens::HardwareTokens;
@@ -27,7 +28,7 @@ use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use postern_core::model::{
     Account, DeviceHandle, EmailAddress, EventSource, FactorId, PendingInvitation, Permission, RecoveryLink, Refusal,
-    Secret, User, UserId,
+    Secret, SourceEntry, User, UserId,
 };
 use postern_core::rules::limits;
 use postern_core::{assurance, metrics};
@@ -54,6 +55,7 @@ pub struct AdminService {
     pub(crate) clients: Clients,
     pub(crate) deletion: AccountDeletion,
     pub(crate) upkeep: Upkeep,
+    pub(crate) directory: DirectorySync,
     pub(crate) operator: Operator,
 }
 
@@ -314,7 +316,11 @@ impl AdminService {
         let found = self.find_target(SupportAccounts, account).await?;
         let name = checked_display_name(name)?;
         self.update_account(found.id, |UserEdit { user, .. }| {
-            account_mut(user)?.display_name.clone_from(&name);
+            let account = account_mut(user)?;
+            if account.has_name_from_directory() {
+                return Err(AdminRefusal::NameFromDirectory.into());
+            }
+            account.display_name.clone_from(&name);
             Ok(self.event(Action::AccountRenamed).into())
         })
         .await
@@ -341,7 +347,8 @@ impl AdminService {
         }
     }
 
-    /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived.
+    /// Lets a disabled account sign in again, and lifts the suspension of its API keys. Nothing else is revived. If
+    /// the directory has disabled it too, it stays disabled until the directory enables it.
     ///
     /// # Errors
     ///
@@ -354,13 +361,11 @@ impl AdminService {
             if edit.user.role().is_some() {
                 self.require_person()?;
             }
-            // A restore can leave two accounts with one address.
-            let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
-            if self.repository.address_owner(&mut tx, &address).await? != Some(id) {
-                return Err(Refusal::AddressTaken.into());
+            let account = account_mut(&mut edit.user)?;
+            if account.disabled_at.take().is_none() && account.disabled_by_directory_at().is_some() {
+                return Err(AdminRefusal::DisabledByDirectory.into());
             }
-            account_mut(&mut edit.user)?.disabled_at = None;
-            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Enabled).await?;
+            self.resume_if_enabled(&mut tx, &edit).await?;
             self.save(&mut tx, edit, self.event(Action::AccountEnabled).into()).await?;
             if tx.commit().await? {
                 return Ok(());
@@ -368,7 +373,21 @@ impl AdminService {
         }
     }
 
-    /// Deletes the account and all data that belongs to it, except its audit events.
+    /// Resumes the API keys of an account, unless an operator or the directory still has it disabled.
+    pub(super) async fn resume_if_enabled(&self, tx: &mut Transaction<'_>, edit: &UserEdit<'_>) -> Result<()> {
+        if edit.user.is_disabled() {
+            return Ok(());
+        }
+        // A restore can leave two accounts with one address.
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        if self.repository.address_owner(tx, &address).await? != Some(edit.id) {
+            return Err(Refusal::AddressTaken.into());
+        }
+        Ok(self.clients.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+    }
+
+    /// Deletes the account and all data that belongs to it, except its audit events. The directory must not have the
+    /// person enabled, because it would want an account for them again.
     ///
     /// # Errors
     ///
@@ -379,6 +398,9 @@ impl AdminService {
         loop {
             let mut edit = self.edit(&mut tx, id).await?;
             self.require_successor(&mut tx, &edit).await?;
+            if account_mut(&mut edit.user)?.source_entry().is_some_and(SourceEntry::is_enabled) {
+                return Err(AdminRefusal::StillInDirectory.into());
+            }
             edit.effects.notify_of_operator(&edit.user, &AccountChange::Deleted)?;
             let reason = DeletionReason::Requested { releases_address: false };
             self.deletion.stage(&mut tx, edit, reason, self.event(Action::AccountDeleted)).await?;

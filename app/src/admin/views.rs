@@ -7,10 +7,13 @@ use utoipa::ToSchema;
 
 use super::last_email::LastEmail;
 use crate::applications::{ApplicationVerdict, Groups};
+use crate::directory::LinkView;
 use crate::import::FileProblem;
 use crate::oidc::DeviceView;
 use crate::users::{FoundAccount, address_of};
-use postern_core::model::{AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User, UserId};
+use postern_core::model::{
+    Account, AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User, UserId,
+};
 
 /// The number of people, groups, applications or events on a page of their list.
 pub(super) const PAGE_SIZE: usize = 50;
@@ -33,7 +36,7 @@ pub enum AccountState {
     Invited,
     /// The person has signed in.
     Active,
-    /// An operator has disabled the account.
+    /// An operator or the directory has disabled the account.
     Disabled,
 }
 
@@ -46,6 +49,22 @@ impl AccountState {
         } else {
             Self::Active
         }
+    }
+}
+
+/// Who has disabled an account. Neither can enable it for the other.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum DisabledBy {
+    Operator,
+    Directory,
+}
+
+impl DisabledBy {
+    pub(super) fn of(account: &Account) -> Vec<Self> {
+        let operator = account.disabled_at.map(|_| Self::Operator);
+        let directory = account.disabled_by_directory_at().map(|_| Self::Directory);
+        operator.into_iter().chain(directory).collect()
     }
 }
 
@@ -116,9 +135,18 @@ pub struct AccountSummary {
     pub groups: Vec<GroupName>,
     /// The last email to the current address, or null if there was none.
     pub last_email: Option<LastEmail>,
+    /// The entry of the directory that the account follows, or null.
+    pub directory: Option<LinkView>,
+    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
+    pub has_unsent_invitation: bool,
 }
 
 impl AccountSummary {
+    /// Returns whether the directory gives this group, so that no operator can take it away.
+    pub fn has_group_from_directory(&self, group: &GroupName) -> bool {
+        self.directory.as_ref().is_some_and(|link| link.groups.contains(group))
+    }
+
     /// Returns the display name, or else the user name.
     pub fn name(&self) -> &str {
         self.display_name.as_deref().unwrap_or(&self.user_name)
@@ -171,9 +199,20 @@ pub struct AccountView {
     pub older_events: usize,
     /// The last email to the current address, or null if there was none.
     pub last_email: Option<LastEmail>,
+    /// Who has disabled the account. Empty if it is enabled.
+    pub disabled_by: Vec<DisabledBy>,
+    /// The entry of the directory that the account follows, or null.
+    pub directory: Option<LinkView>,
+    /// Whether the person is a joiner from the directory whose invitation has not been sent yet.
+    pub has_unsent_invitation: bool,
 }
 
 impl AccountView {
+    /// Returns the groups that operators have given, and can take away.
+    pub fn operator_groups(&self) -> impl Iterator<Item = &GroupName> {
+        self.groups.iter().filter(|group| self.directory.as_ref().is_none_or(|link| !link.groups.contains(group)))
+    }
+
     /// Returns the display name, or else the user name.
     pub fn name(&self) -> &str {
         self.display_name.as_deref().unwrap_or(&self.user_name)
@@ -263,12 +302,16 @@ pub struct EventView {
 pub enum Reason {
     /// An operator has disabled the account.
     Disabled,
+    /// The directory has disabled the account, because its entry is disabled, has expired or is missing.
+    DisabledByDirectory,
     /// There is no account. Signing in creates one.
     NoAccount,
     /// There is no account, and the sign-up policy does not allow creating one.
     SignUpClosed,
     /// The account has not signed in yet. Its invitation is valid until this time.
     Invited { until: String },
+    /// The directory has added the account, and nobody has sent its invitation yet.
+    InvitationNotSent,
     /// The account has never signed in, and its invitation has expired.
     InvitationExpired,
     /// The account has never signed in, and its invitation was revoked: by an operator, or with its sender's role.
@@ -372,6 +415,9 @@ pub struct Invitation {
     pub until: String,
     /// Whether it has expired.
     pub expired: bool,
+    /// False for a joiner from the directory who has not been emailed yet. Such an invitation admits nobody, and its
+    /// `until` is when the account was created.
+    pub sent: bool,
 }
 
 impl Invitation {
@@ -379,6 +425,7 @@ impl Invitation {
     pub(super) fn of(user: &User, groups: &Groups, now: Timestamp) -> Option<Self> {
         let account = user.account.as_ref()?;
         let invitation = account.invitation.filter(|invitation| !invitation.is_revoked)?;
+        let sent = !account.has_unsent_invitation();
         Some(Self {
             address: (&address_of(user).ok()??).into(),
             display_name: account.display_name.clone(),
@@ -386,7 +433,8 @@ impl Invitation {
             groups: groups.names(&account.groups),
             created_groups: Vec::new(),
             until: invitation.expires_at.rfc3339(),
-            expired: invitation.expires_at <= now,
+            expired: sent && invitation.expires_at <= now,
+            sent,
         })
     }
 }

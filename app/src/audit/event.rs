@@ -57,6 +57,7 @@ actions! {
     AccountReported "account.reported",
     AccountUnlocked "account.unlocked",
     AddressChanged "address.changed",
+    AddressProposed "address.proposed",
     AddressReleased "address.released",
     AddressRestored "address.restored",
     AdminTokenCreated "admin_token.created",
@@ -77,6 +78,10 @@ actions! {
     EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
     CommandRun "command.run",
+    DirectoryAccountAdded "directory.account_added",
+    DirectoryConfirmed "directory.confirmed",
+    DirectoryLinked "directory.linked",
+    DirectoryUnlinked "directory.unlinked",
     TestEmailSent "email.test_sent",
     FactorAdded "factor.added",
     FactorAnomaly "factor.anomaly",
@@ -211,6 +216,8 @@ pub enum ActorKind {
     Demo,
     /// Postern itself, in a background task.
     System,
+    /// A directory run, for what the directory says.
+    Directory,
 }
 
 impl ActorKind {
@@ -224,6 +231,7 @@ impl ActorKind {
             Self::CommandLine => "command_line",
             Self::Demo => "demo",
             Self::System => "system",
+            Self::Directory => "directory",
         }
     }
 }

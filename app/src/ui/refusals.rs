@@ -135,7 +135,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
             t!("refusal-too-many-changes"),
             t!("refusal-too-many-changes", "text", duration = time::duration(secs(until))),
         )),
-        Refusal::InvitationExpired => NoteView::refused(message!("refusal-invitation-expired")),
+        Refusal::InvitationExpired => NoteView::refused(message!("refusal-invitation-expired", contact = contact())),
         Refusal::StepUp { .. } => NoteView::wait(message!("refusal-step-up")),
         Refusal::SecondFactorNeeded => NoteView::refused(message!("account-second-factor-needed")),
         Refusal::ApprovedKeyNeeded => NoteView::refused(message!("recovery-approved-key-needed", contact = contact())),

@@ -18,7 +18,8 @@ async fn invite(app: &TestApp, address: &str) -> UserId {
 
 #[tokio::test]
 async fn preview_predicts_the_result_of_every_action_for_every_person() {
-    for action in BulkAction::ALL {
+    // Only a directory adds people without sending their invitation.
+    for action in BulkAction::ALL.into_iter().filter(|action| *action != BulkAction::SendInvitation) {
         let app = TestApp::open().await;
         let admin = &app.portal.admin;
         let staff: GroupName = "staff".parse().expect("a group");

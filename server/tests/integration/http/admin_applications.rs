@@ -182,6 +182,7 @@ async fn group_is_created_listed_renamed_and_deleted() {
         "description": "All employees",
         "members": 0,
         "applications": ["Notes"],
+        "directory_dn": null,
     });
     assert_eq!(api.get("/groups").await.expect(200)["items"], json!([expected]));
     assert_names(&api.delete("/groups/employees").await, 409, "conflict", "Notes");

@@ -107,8 +107,13 @@ impl Category {
             | Action::AccountRenamed
             | Action::AccountUnlocked
             | Action::AddressChanged
+            | Action::AddressProposed
             | Action::AddressReleased
             | Action::AddressRestored
+            | Action::DirectoryAccountAdded
+            | Action::DirectoryConfirmed
+            | Action::DirectoryLinked
+            | Action::DirectoryUnlinked
             | Action::InvitationRevoked
             | Action::InvitationSent => Self::Accounts,
             Action::GroupChanged

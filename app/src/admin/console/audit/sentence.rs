@@ -45,6 +45,7 @@ fn template(event: &AuditEvent) -> String {
         Action::AccountUnlocked => with_slots!("console-event-account-unlocked", actor, subject),
         Action::AddressChanged if is_own => with_slots!("console-event-own-address-changed", actor, address),
         Action::AddressChanged => with_slots!("console-event-address-changed", actor, subject, address),
+        Action::AddressProposed => with_slots!("console-event-address-proposed", actor, subject, address),
         Action::AddressReleased => with_slots!("console-event-address-released", actor, address),
         Action::AddressRestored => with_slots!("console-event-address-restored", subject, address),
         Action::AdminTokenCreated => with_slots!("console-event-admin-token-created", actor, name),
@@ -79,6 +80,10 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),
         Action::CommandRun => with_slots!("console-event-command-run", actor, name),
+        Action::DirectoryAccountAdded => with_slots!("console-event-directory-account-added", actor, subject),
+        Action::DirectoryConfirmed => with_slots!("console-event-directory-confirmed", actor),
+        Action::DirectoryLinked => with_slots!("console-event-directory-linked", actor, subject, name),
+        Action::DirectoryUnlinked => with_slots!("console-event-directory-unlinked", actor, subject),
         Action::EventsDropped if is_expiry(detail(event)) => t!("console-event-events-expired"),
         Action::EventsDropped if detail(event) == SAMPLE_RESET => t!("console-event-sample-reset"),
         Action::EventsDropped => t!("console-event-events-dropped"),
@@ -177,6 +182,7 @@ fn actor(entry: &AuditEntry) -> AnyView {
         }
         ActorKind::AdminPassword => t!("console-event-by-password").into_any(),
         ActorKind::Anonymous => t!("console-event-by-someone").into_any(),
+        ActorKind::Directory => t!("console-event-by-directory").into_any(),
         ActorKind::Demo => t!("console-event-by-demo").into_any(),
         ActorKind::System => "Postern".into_any(),
     }

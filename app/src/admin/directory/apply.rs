@@ -1,0 +1,232 @@
+//! Brings one account in line with its entry, in one commit. Nothing here touches an existing account's address, factors,
+//! recovery link or role.
+
+use std::slice;
+
+use postern_core::assurance;
+use postern_core::engine::{InternalError, Transaction};
+use postern_core::model::{
+    Account, DirectoryLink, EntryStatus, FactorRecord, GroupId, GroupName, MAX_MEMBERSHIPS, PendingInvitation,
+    SourceEntry, User,
+};
+
+use crate::admin::error::{AdminRefusal, Result, UseCaseError};
+use crate::admin::operator::Operator;
+use crate::admin::service::{AdminService, account_mut, record_change};
+use crate::applications::Groups;
+use crate::audit::{Action, ActorKind};
+use crate::clients::Suspension;
+use crate::directory::plan::Change;
+use crate::directory::{ChangeKind, EntryProblemKind};
+use crate::users::{UserEdit, address_factor, address_of, has_unverified_address, user_names};
+
+impl AdminService {
+    /// Returns a service whose changes are recorded as the directory's.
+    pub(super) fn as_directory(&self) -> Self {
+        self.acting_as(Operator::unrestricted(ActorKind::Directory, None))
+    }
+
+    /// Creates mapped groups, so that applications can admit them even while they are empty.
+    pub(super) async fn create_mapped_groups(&self, names: &[GroupName]) -> Result<(), InternalError> {
+        for name in names {
+            match self.create_mapped_group(name).await {
+                // A refusal means that there are too many groups. The members of this one are then reported.
+                Ok(()) | Err(UseCaseError::Refused(_)) => {}
+                Err(UseCaseError::InternalError(error)) => return Err(error),
+            }
+        }
+        Ok(())
+    }
+
+    async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            self.stage_groups(&mut tx, slice::from_ref(name)).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Checks that the operator may let an entry decide about this account, which includes enabling it.
+    pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
+        self.check_target(user)?;
+        if user.role().is_some() { self.require_person() } else { Ok(()) }
+    }
+
+    /// Applies a change. Returns why it could not, if the reason is this account's alone.
+    pub(super) async fn apply_directory_change(
+        &self,
+        change: &Change<'_>,
+        invites: bool,
+    ) -> Result<Option<EntryProblemKind>, InternalError> {
+        match self.commit_directory_change(change, invites).await {
+            Ok(()) => Ok(None),
+            Err(UseCaseError::Refused(AdminRefusal::LastAdministrator)) => {
+                self.apply_without_disabling(change).await?;
+                Ok(Some(EntryProblemKind::LastAdministrator))
+            }
+            Err(error) => skip_account(error).map(|()| Some(EntryProblemKind::NotApplied)),
+        }
+    }
+
+    /// The last administrator stays enabled, but loses the directory's groups and the applications that those open.
+    async fn apply_without_disabling(&self, change: &Change<'_>) -> Result<(), InternalError> {
+        let mut change = change.clone();
+        change.after.status = EntryStatus::Enabled;
+        change.after.groups.clear();
+        if change.before() == Some(&change.after) {
+            return Ok(());
+        }
+        self.commit_directory_change(&change, false).await.or_else(skip_account)
+    }
+
+    async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
+        let mut tx = self.backend.begin();
+        loop {
+            let groups = self.stage_groups(&mut tx, &change.after.groups).await?;
+            let mut edit = match change.account {
+                Some(account) => self.edit(&mut tx, account.id).await?,
+                None => self.create_joiner(&mut tx, change).await?,
+            };
+            self.check_planned_for(change, &edit.user, &groups.all)?;
+            self.follow_entry(&mut tx, &mut edit, change, change.after.with_groups(groups.ids), &groups.all).await?;
+            if change.kind() == ChangeKind::Create
+                && invites
+                && let Some(invitation) = edit.user.invitation().copied()
+            {
+                self.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
+            }
+            self.users.save(&mut tx, edit).await?;
+            if tx.commit().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
+    async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
+        self.authorise_again(tx).await?;
+        let address = change.after.address.as_ref().ok_or_else(|| AdminRefusal::invalid("address"))?;
+        let id = self.backend.entropy.id();
+        let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
+        let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
+        account.invitation = Some(PendingInvitation::unsent(tx.now));
+        let mut edit = self.users.create(tx, id);
+        edit.user.account = Some(account);
+        let email = address_factor(address, self.backend.entropy.id(), tx.now);
+        // Nobody has shown yet that they can read this mailbox.
+        edit.user.factors.push(FactorRecord { last_used_at: None, ..email });
+        Ok(edit)
+    }
+
+    /// Checks that the account is still the one for which the change was planned, or confirmed.
+    fn check_planned_for(&self, change: &Change<'_>, user: &User, groups: &Groups) -> Result<()> {
+        let followed = user.account.as_ref().and_then(Account::source_entry);
+        let followed = followed.map(|entry| entry.with_groups(groups.names(&entry.groups)));
+        let is_adoptable = match change.account {
+            Some(planned) if change.kind() == ChangeKind::Adopt => {
+                self.check_may_link(user)?;
+                let has_same_address = address_of(user)?.is_some_and(|it| it.normalized() == planned.address);
+                let needs_resolution = user.role().is_some() || has_unverified_address(user);
+                has_same_address && (change.is_resolution || !needs_resolution)
+            }
+            _ => true,
+        };
+        let follows_same_entry = followed.as_ref() == change.before();
+        if follows_same_entry && is_adoptable { Ok(()) } else { Err(AdminRefusal::ChangedSincePreview.into()) }
+    }
+
+    /// Gives an account the name, the groups and the status of `entry`, each with its audit event.
+    async fn follow_entry(
+        &self,
+        tx: &mut Transaction<'_>,
+        edit: &mut UserEdit<'_>,
+        change: &Change<'_>,
+        entry: SourceEntry,
+        groups: &Groups,
+    ) -> Result<()> {
+        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        let account = account_mut(&mut edit.user)?;
+        let mut events = Vec::new();
+        match change.kind() {
+            ChangeKind::Create => {
+                events.push(self.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
+            }
+            ChangeKind::Adopt => events.push(self.event(Action::DirectoryLinked).detail(&entry.dn)),
+            ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable => {}
+        }
+        if entry.display_name.is_some() && entry.display_name != account.display_name {
+            account.display_name.clone_from(&entry.display_name);
+            if change.kind() != ChangeKind::Create {
+                events.push(self.event(Action::AccountRenamed));
+            }
+        }
+        if let Some(proposed) = entry.proposed_address(&address.normalized())
+            && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
+        {
+            events.push(self.event(Action::AddressProposed).address(proposed));
+        }
+        for (action, name) in follow_groups(account, &entry.groups, groups)? {
+            events.push(self.event(action).detail(name));
+        }
+        let disabled_at = account.disabled_by_directory_at();
+        let is_enabled = entry.is_enabled();
+        account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
+        if is_enabled && disabled_at.is_some() {
+            self.mark_enabled(tx, edit).await?;
+            events.push(self.event(Action::AccountEnabled));
+        } else if !is_enabled && disabled_at.is_none() {
+            self.mark_disabled(tx, edit).await?;
+            events.push(self.event(Action::AccountDisabled));
+        }
+        Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
+    }
+
+    async fn mark_disabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
+        // Checked as the directory, because the command line, which may be linking the entry, needs no successor.
+        self.as_directory().require_successor(tx, edit).await?;
+        assurance::disable_by_directory(&mut edit.user, tx.now);
+        Ok(self.clients.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
+    }
+
+    async fn mark_enabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
+        if let Some(link) = &mut account_mut(&mut edit.user)?.directory {
+            link.disabled_at = None;
+        }
+        self.resume_if_enabled(tx, edit).await
+    }
+}
+
+/// Replaces the groups that the directory gives with `wanted`, and returns those that the account has left and joined.
+/// Others stay. One that an operator gave and the directory gives too is the directory's from now on.
+fn follow_groups<'g>(
+    account: &mut Account,
+    wanted: &[GroupId],
+    groups: &'g Groups,
+) -> Result<Vec<(Action, &'g GroupName)>, AdminRefusal> {
+    let is_lost = |id: &GroupId| account.has_group_from_directory(*id) && !wanted.contains(id);
+    let left: Vec<GroupId> = account.groups.iter().copied().filter(is_lost).collect();
+    let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.groups.contains(id)).collect();
+    account.groups.retain(|id| !left.contains(id) && !groups.is_deleted(*id));
+    account.groups.extend(&joined);
+    account.groups.sort();
+    if !joined.is_empty() && account.groups.len() > MAX_MEMBERSHIPS {
+        return Err(AdminRefusal::TooMany);
+    }
+    let left = left.into_iter().map(|id| (Action::GroupLeft, id));
+    let joined = joined.into_iter().map(|id| (Action::GroupJoined, id));
+    Ok(left.chain(joined).filter_map(|(action, id)| Some((action, groups.name(id)?))).collect())
+}
+
+/// Lets a run go on after an error that concerns one account. An outage of the store ends it.
+fn skip_account(error: UseCaseError) -> Result<(), InternalError> {
+    match error {
+        UseCaseError::Refused(_) => Ok(()),
+        UseCaseError::InternalError(error @ InternalError::Store(_)) => Err(error),
+        UseCaseError::InternalError(error) => {
+            tracing::error!(%error, "a directory run has skipped an account");
+            Ok(())
+        }
+    }
+}
