@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::service::Accounts;
+use crate::directory::LinkView;
 use crate::email::AccountChange;
 use crate::oidc::DeviceView;
 use postern_core::assurance::AccountAction;
@@ -21,6 +22,8 @@ pub struct Export {
     pub display_name: Option<String>,
     pub created_at: String,
     pub groups: Vec<GroupName>,
+    /// The entry of the directory that the account follows.
+    pub directory: Option<LinkView>,
     pub factors: Vec<ExportedFactor>,
     pub devices: Vec<DeviceView>,
     pub app_passwords: Vec<ExportedAppPassword>,
@@ -97,13 +100,15 @@ impl Accounts {
             factor: event.factor.to_string(),
             network: event.source.to_string(),
         });
+        let catalog = self.registry.current().await?;
         Ok(Export {
             exported_at: state.now.rfc3339(),
             address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
             user_name: user_name.to_string(),
             display_name: display_name.clone(),
             created_at: created_at.rfc3339(),
-            groups: self.registry.current().await?.groups().names(groups),
+            groups: catalog.groups().names(groups),
+            directory: LinkView::of(state.user(), catalog.groups()),
             factors: factors.collect(),
             devices: devices.into_iter().map(DeviceView::from).collect(),
             app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),

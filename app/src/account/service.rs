@@ -6,6 +6,7 @@ use super::deletion::{AccountDeletion, DeletionReason};
 use crate::applications::{ApplicationVerdict, Principal, Registry};
 use crate::audit::Action;
 use crate::backend::Backend;
+use crate::directory::proposed_address;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};
 use crate::oidc::{Device, Provider};
@@ -142,20 +143,32 @@ impl Accounts {
         Ok(())
     }
 
-    async fn authorize_address_change(&self, context: &SessionContext) -> Result<SessionState> {
+    /// Returns the address that the directory has for the account, if the owner can change to it.
+    pub fn proposed_address<'s>(&self, state: &'s SessionState) -> Option<&'s EmailAddress> {
+        proposed_address(state.user()).filter(|address| self.backend.settings.sign_up.allows_change_to(address))
+    }
+
+    /// Checks that the session may change the address to `new`.
+    async fn authorize_address_change(
+        &self,
+        context: &SessionContext,
+        new: Option<&EmailAddress>,
+    ) -> Result<SessionState> {
         let state = self.users.load_session_state(context).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        self.users.authorize(AccountAction::ChangeAddress, context, state.user(), state.now)?;
+        self.users.authorize(address_action(state.user(), new), context, state.user(), state.now)?;
         Ok(state)
     }
 
-    /// Sends a verification code to the new email address.
+    /// Sends a verification code to the new email address. If owners may not change their address, it must be the one
+    /// that the directory proposes.
     ///
     /// # Errors
     /// Fails if the address is invalid, unchanged or disallowed, a rate limit is hit, or a step-up is needed.
     pub async fn begin_address_change(&self, context: &SessionContext, address: &str) -> Result<SendReceipt> {
-        let state = self.authorize_address_change(context).await?;
-        let new: EmailAddress = address.parse().map_err(Refusal::from)?;
+        let new = address.parse::<EmailAddress>();
+        let state = self.authorize_address_change(context, new.as_ref().ok()).await?;
+        let new = new.map_err(Refusal::from)?;
         if has_address(state.user(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
         }
@@ -172,7 +185,8 @@ impl Accounts {
     /// Fails if the code is wrong or expired, the address is taken, or a step-up is needed.
     pub async fn finish_address_change(&self, context: &SessionContext, code: &Code) -> Result<EmailAddress> {
         // Authorise first, so that a rejected request does not consume the code.
-        self.authorize_address_change(context).await?;
+        let pending = self.email_codes.pending(context, Purpose::ChangeAddress).await?;
+        self.authorize_address_change(context, pending.as_ref().map(|code| &code.to)).await?;
         let outcome = match self.email_codes.consume(context, Purpose::ChangeAddress, code).await {
             Ok(address) => self.change_address(context, address).await,
             Err(error) => Err(error),
@@ -185,7 +199,8 @@ impl Accounts {
         let new_id = self.backend.entropy.id::<FactorId>();
         self.users
             .update(context, |user, effects| {
-                let strength = self.users.authorize(AccountAction::ChangeAddress, context, user, effects.now)?;
+                let strength =
+                    self.users.authorize(address_action(user, Some(&address)), context, user, effects.now)?;
                 effects.notify(user, context, &AccountChange::AddressReplaced(address.masked()))?;
                 let previous = user.find_by_kind(&EMAIL).filter(|record| record.id != new_id).cloned();
                 let factor = set_address(user, &address, Some(handle), new_id, effects.now)?;
@@ -241,12 +256,16 @@ impl Accounts {
     /// Sets the name by which applications address the owner. A blank name removes it.
     ///
     /// # Errors
-    /// Fails if the name is invalid, or the session has ended or needs a step-up.
+    /// Fails if the name is invalid or comes from the directory, or the session has ended or needs a step-up.
     pub async fn set_display_name(&self, context: &SessionContext, name: &str) -> Result<()> {
         let name = checked_display_name(name)?;
         self.users
             .update(context, |user, effects| {
-                user.account.as_mut().ok_or(Refusal::NoSession)?.display_name.clone_from(&name);
+                let account = user.account.as_mut().ok_or(Refusal::NoSession)?;
+                if account.has_name_from_directory() {
+                    return Err(Refusal::OperatorOnly.into());
+                }
+                account.display_name.clone_from(&name);
                 self.users.authorize(AccountAction::Manage, context, user, effects.now)?;
                 effects.audit.push(self.users.session_event(Action::AccountRenamed, user, context));
                 Ok(())
@@ -373,5 +392,13 @@ impl Accounts {
                 effects.record(user, context, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
+    }
+}
+
+/// Returns the action that a change to the address `new` is.
+fn address_action(user: &User, new: Option<&EmailAddress>) -> AccountAction {
+    match proposed_address(user).zip(new) {
+        Some((proposed, new)) if proposed.normalized() == new.normalized() => AccountAction::ConfirmProposedAddress,
+        _ => AccountAction::ChangeAddress,
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::engine::Result;
 use postern_core::factor::security_key;
-use postern_core::model::{Refusal, SessionContext};
+use postern_core::model::{Account, EmailAddress, Refusal, SessionContext};
 
 use super::service::Accounts;
 use crate::applications::{AccessVerdict, ApplicationVerdict, Principal, UpcomingLevel};
@@ -31,6 +31,10 @@ pub enum Suggestion {
     AddSecondFactor,
     GetRecoveryCodes {
         left: usize,
+    },
+    /// The directory has a new address for the account.
+    ConfirmAddress {
+        address: String,
     },
     /// `needed_by` is the name of an application that cannot be opened without one.
     AddPasskey {
@@ -63,6 +67,9 @@ impl Accounts {
         let left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);
         if left <= FEW_RECOVERY_CODES {
             return Ok(Some(Suggestion::GetRecoveryCodes { left }));
+        }
+        if let Some(address) = self.proposed_address(state).filter(|address| !is_former_address(state, address)) {
+            return Ok(Some(Suggestion::ConfirmAddress { address: address.to_string() }));
         }
         let dismissed_at = state.account().and_then(|account| account.passkey_suggestion_dismissed_at);
         let is_dismissed = dismissed_at.is_some_and(|at| state.now < at + DISMISSAL_PERIOD);
@@ -97,4 +104,10 @@ impl Accounts {
             })
             .await
     }
+}
+
+/// Somebody who has left an address on purpose is not urged to return to it.
+fn is_former_address(state: &SessionState, address: &EmailAddress) -> bool {
+    let mut history = state.account().into_iter().flat_map(Account::address_history);
+    history.any(|former| former.normalized() == address.normalized())
 }

@@ -34,7 +34,7 @@ async fn load_page() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/send", protocol = HtmlForm)]
-async fn send_code(address: Input) -> UiResult {
+pub async fn send_code(address: Input) -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let sent = accounts.begin_address_change(&request.context, address.required()?).await;
     sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)

@@ -148,6 +148,10 @@ fn nudge(suggestion: Suggestion) -> AnyView {
             let action = view! { <ButtonForm once=true action=NEW_RECOVERY_CODES label /> };
             (IconName::FileText, t!("suggest-codes"), text.into_any(), action.into_any())
         }
+        Suggestion::ConfirmAddress { address } => {
+            let text = with_addresses(&t!("suggest-address", "text", address = address));
+            (IconName::Mail, t!("suggest-address"), text, link(t!("suggest-address", "action"), Page::Profile))
+        }
         Suggestion::AddPasskey { needed_by } => {
             let text = match needed_by {
                 Some(name) => t!("suggest-passkey", "application", name = name),
@@ -189,6 +193,7 @@ pub(super) fn samples(samples: &mut crate::ui::samples::Samples) {
         ("passkey", Suggestion::AddPasskey { needed_by: Some("Payroll".to_owned()) }),
         ("factor", Suggestion::AddSecondFactor),
         ("codes", Suggestion::GetRecoveryCodes { left: 2 }),
+        ("address", Suggestion::ConfirmAddress { address: "ada.king@example.org".to_owned() }),
         ("suspended", Suggestion::ReviewSuspended),
         ("token", Suggestion::ConfirmToken { serial: "TK0001".to_owned() }),
         ("upcoming", Suggestion::MeetUpcomingLevel { application: "Wiki".to_owned(), upcoming }),

@@ -1,5 +1,6 @@
 //! `/account/profile`: name, email address, export and deletion.
 
+use super::change_address::SendCode;
 use super::flash::{AccountOutcome, flash_note};
 use super::items::{ItemLabel, Topic, embed_date};
 use crate::account::service::Accounts;
@@ -29,7 +30,15 @@ pub struct Profile {
     pub created_at: Timestamp,
     pub may_change_address: bool,
     pub may_delete: bool,
+    /// `None` unless the account follows the directory.
+    pub directory: Option<FromDirectory>,
     pub flash: FlashMessage,
+}
+
+/// What the directory says about the account.
+pub struct FromDirectory {
+    pub sets_name: bool,
+    pub proposed_address: Option<String>,
 }
 
 async fn load_page() -> UiResult {
@@ -47,6 +56,10 @@ async fn load_page() -> UiResult {
         created_at: account.created_at,
         may_change_address: may(AccountAction::ChangeAddress),
         may_delete: may(AccountAction::Delete),
+        directory: account.source_entry().map(|_| FromDirectory {
+            sets_name: account.has_name_from_directory(),
+            proposed_address: accounts.proposed_address(&state).map(ToString::to_string),
+        }),
         flash: request.flash(PAGE).await?.unwrap_or_default(),
     };
     let page = view! { <ProfilePage profile now=state.now /> };
@@ -89,14 +102,16 @@ async fn summarize_export(_: ExportData) -> UiResult<ActionSummary> {
 
 #[component]
 pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
-    let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, flash } = profile;
+    let Profile { address, user_name, display_name, created_at, may_change_address, may_delete, directory, flash } =
+        profile;
     let note = flash_note(&flash, 0, now);
     let refused_value = |field| flash.refusal().and(flash.echoed(field)).map(str::to_owned);
     let refused_name = refused_value(field!(SetName.display_name));
     let refused_address = refused_value(field!(ReleaseAddress.address));
-    let refused = refused_name.is_some();
-    let value = refused_name.or(display_name).unwrap_or_default();
-    let name = field!(SetName.display_name);
+    let name = match display_name {
+        Some(name) if directory.as_ref().is_some_and(|directory| directory.sets_name) => synced_name(name),
+        current => name_form(current, refused_name),
+    };
     let address_facts = vec![t!("profile-user-name", name = user_name).into_any()];
     let link = |label: String, page: Page, kind| {
         view! { <div class="item-actions"><ButtonLink label href=page.path() kind /></div> }
@@ -110,20 +125,20 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
         t!("profile-address-managed", contact = contact())
     };
     let mut account_facts = vec![embed_date(&t!("account-codes-created", time = SLOT), created_at)];
-    account_facts.extend((!may_delete).then(|| t!("profile-deletion-managed", contact = contact()).into_any()));
+    if directory.is_some() {
+        account_facts.push(t!("profile-deletion-directory").into_any());
+    } else if !may_delete {
+        account_facts.push(t!("profile-deletion-managed", contact = contact()).into_any());
+    }
+    let proposal = directory.and_then(|directory| directory.proposed_address).map(proposed_address);
     view! {
         <SingleColumn class="wide topics">
             <Heading title=t!("profile-title") />
             {note.map(|note| view! { <Note note /> })}
-            <Topic id="name" title=t!("account-name") text=t!("profile-name-text")>
-                <PostForm once=true action=SetName::PATH class="topic-form">
-                    <TextField label=t!("account-your-name") name value autocomplete="name" maxlength=64 presence=Presence::Optional refused autofocus=refused>
-                        <Submit label=t!("account-update-name") kind=Kind::Outlined />
-                    </TextField>
-                </PostForm>
-            </Topic>
+            <Topic id="name" title=t!("account-name") text=t!("profile-name-text")>{name}</Topic>
             <Topic id="email" title=t!("account-address") text=address_text>
                 <div class="item"><ItemLabel icon=IconName::Mail name=address facts=address_facts />{change_address}</div>
+                {proposal}
                 {may_change_address.then(|| release_form(refused_address))}
             </Topic>
             <Topic id="data" title=t!("account-data") text=t!("profile-data-text")>
@@ -139,6 +154,39 @@ pub(super) fn ProfilePage(profile: Profile, now: Timestamp) -> impl IntoView {
             </Topic>
         </SingleColumn>
     }
+}
+
+fn name_form(current: Option<String>, refused_value: Option<String>) -> AnyView {
+    let refused = refused_value.is_some();
+    let name = field!(SetName.display_name);
+    let value = refused_value.or(current).unwrap_or_default();
+    view! {
+        <PostForm once=true action=SetName::PATH class="topic-form">
+            <TextField label=t!("account-your-name") name value autocomplete="name" maxlength=64 presence=Presence::Optional refused autofocus=refused>
+                <Submit label=t!("account-update-name") kind=Kind::Outlined />
+            </TextField>
+        </PostForm>
+    }
+    .into_any()
+}
+
+fn synced_name(name: String) -> AnyView {
+    let facts = vec![t!("profile-name-directory", contact = contact()).into_any()];
+    view! { <div class="item"><ItemLabel icon=IconName::User name facts /></div> }.into_any()
+}
+
+/// Its button begins the ordinary change of address.
+fn proposed_address(address: String) -> AnyView {
+    let hidden = vec![(field!(SendCode.address), address.clone())];
+    let facts = vec![t!("profile-address-proposed", contact = contact()).into_any()];
+    let label = t!("profile-address-proposed", "action");
+    view! {
+        <div class="item">
+            <ItemLabel icon=IconName::Mail name=address facts />
+            <div class="item-actions"><ButtonForm once=true action=SendCode::PATH label hidden /></div>
+        </div>
+    }
+    .into_any()
 }
 
 fn release_form(refused_value: Option<String>) -> AnyView {

@@ -7,7 +7,7 @@ use super::end_sessions::EndSessionsPage;
 use super::flash::AccountOutcome;
 use super::lost_device::{LostDevice, LostDevicePage};
 use super::method::{Authenticator, Method};
-use super::profile::{Profile, ProfilePage};
+use super::profile::{FromDirectory, Profile, ProfilePage};
 use super::remove_factor::RemoveFactorPage;
 use super::rename_factor::RenameFactorPage;
 use super::report::{ReportPage, Stage};
@@ -214,6 +214,7 @@ fn activity_and_profile(samples: &mut Samples) {
     for (name, is_self_service, flash) in [
         ("usual", true, FlashMessage::default()),
         ("managed", false, FlashMessage::default()),
+        ("synced", false, FlashMessage::default()),
         ("address-changed", true, FlashMessage::custom(&AccountOutcome::AddressChanged(ADDRESS.to_owned()))),
         ("not-reserved", true, refused(Refusal::AddressNotReserved, "ada@example.net")),
     ] {
@@ -224,6 +225,8 @@ fn activity_and_profile(samples: &mut Samples) {
             created_at: ago(41_000_000),
             may_change_address: is_self_service,
             may_delete: is_self_service,
+            directory: (name == "synced")
+                .then(|| FromDirectory { sets_name: true, proposed_address: Some("ada.king@example.org".to_owned()) }),
             flash,
         };
         samples.add(format!("profile-{name}"), Page::Profile, || view! { <ProfilePage profile now=at() /> });
