@@ -29,6 +29,7 @@ mod audit;
 pub mod backup;
 pub mod cli;
 pub mod config;
+mod distinguished_name;
 pub mod health;
 mod listener;
 mod logout;

@@ -68,6 +68,8 @@ pub struct Setting {
     pub is_list: bool,
     /// Whether the file may have a boolean, although the default is not one.
     pub is_boolean: bool,
+    /// Whether the value is an inline table of strings in TOML, or any such table in the file.
+    pub is_table: bool,
 }
 
 impl Setting {
@@ -135,6 +137,11 @@ impl<T: 'static> Field<T> {
 
     pub fn allow_array(mut self) -> Self {
         self.settings[0].is_list = true;
+        self
+    }
+
+    pub fn allow_table(mut self) -> Self {
+        self.settings[0].is_table = true;
         self
     }
 

@@ -8,6 +8,7 @@ mod apps;
 mod backup;
 mod files;
 mod gate;
+mod ldap;
 mod mail;
 mod master_keys;
 mod origin;
@@ -38,6 +39,7 @@ use postern_core::seal::{MasterBytes, PasswordHash};
 
 pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
+pub use ldap::{LdapKind, LdapSettings};
 pub(crate) use mail::is_loopback_host;
 pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 pub use master_keys::{MasterKeyError, MasterKeys};
@@ -119,6 +121,7 @@ settings! {
         pub gate: GateSettings = gate::section(),
         /// The `[[apps]]` tables, which are not settings. [`Self::load`] reads them.
         pub apps: ConfiguredApps = computed(|_| ConfiguredApps::default()),
+        pub ldap: Option<LdapSettings> = ldap::section(),
         pub backup: Option<BackupSettings> = backup::section(),
         /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
         pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),

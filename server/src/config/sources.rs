@@ -239,12 +239,25 @@ fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
             }
             return Ok(list);
         }
+        DeValue::Table(table) if setting.is_table => return inline_table(table),
+        _ if setting.is_table => "a table",
         _ if is_number => "an integer or a string",
         _ if is_boolean => "true or false",
         _ if setting.is_list => "a string or an array of strings",
         _ => "a string",
     };
     Err(format!("expected {expected}, got type {}", value.type_str()))
+}
+
+/// Formats a table of strings on one line.
+fn inline_table(table: &DeTable<'_>) -> ParseResult<String> {
+    // TOML has the escapes of JSON.
+    let quoted = |text: &str| serde_json::Value::from(text).to_string();
+    let pairs = table.iter().map(|(key, value)| match value.get_ref() {
+        DeValue::String(text) => Ok(format!("{} = {}", quoted(key.get_ref()), quoted(text))),
+        _ => Err(format!("expected a string for {}; a name with a dot needs quotes", key.get_ref())),
+    });
+    Ok(format!("{{ {} }}", pairs.collect::<ParseResult<Vec<_>>>()?.join(", ")))
 }
 
 #[cfg(test)]

@@ -46,10 +46,17 @@ fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
         ("POSTERN_REDIS_URL", "redis://:hunter2@redis.example.org"),
         ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
+        ("POSTERN_LDAP_BIND_PASSWORD", "hunter2"),
     ];
     let secret_count = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).count();
     assert_eq!(secrets.len(), secret_count, "every secret setting is covered");
-    let other_settings = [("POSTERN_MAIL_FROM", "mfa@example.org"), ("POSTERN_ADMIN_USER", "root")];
+    let other_settings = [
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_ADMIN_USER", "root"),
+        ("POSTERN_LDAP_URL", "ldap://127.0.0.1"),
+        ("POSTERN_LDAP_BIND_DN", "cn=postern,dc=example,dc=org"),
+        ("POSTERN_LDAP_BASE_DN", "dc=example,dc=org"),
+    ];
     let files: Vec<(String, String)> = secrets
         .iter()
         .map(|(name, secret)| {

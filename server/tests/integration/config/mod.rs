@@ -3,6 +3,7 @@
 mod apps;
 mod containers;
 mod gate;
+mod ldap;
 mod limits;
 mod password;
 mod unit;
