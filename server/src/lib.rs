@@ -13,6 +13,7 @@
 //! | `audit` | The background task of the audit log |
 //! | [`backup`] | Backup files, the journal and the schedule |
 //! | [`mail`] | SMTP and the queue worker |
+//! | [`ldap`] | Reads people and groups from OpenLDAP and Active Directory |
 //! | `logout` | Delivers the back-channel logouts of OpenID Connect |
 //! | `listener` | Connections, their limits, TLS and ACME |
 //! | [`assets`] | The embedded stylesheet, icons and scripts |
@@ -31,6 +32,7 @@ pub mod cli;
 pub mod config;
 mod distinguished_name;
 pub mod health;
+pub mod ldap;
 mod listener;
 mod logout;
 pub mod mail;

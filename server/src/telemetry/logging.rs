@@ -146,6 +146,10 @@ fn may_be_logged(line: &Metadata<'_>) -> bool {
     if line.target().starts_with("fred") {
         return false;
     }
+    // ldap3 logs whole entries, and a warning for each unexpected message. A failed run has its own error.
+    if line.target().starts_with("ldap3") {
+        return false;
+    }
     *line.level() <= Level::INFO || !VERBOSE_CRATES.iter().any(|name| line.target().starts_with(name))
 }
 
@@ -189,6 +193,7 @@ mod tests {
             tracing::trace!(target: "fred::protocol", "SET the secret");
             tracing::debug!(target: "tower_sessions_core", "the cookie");
             tracing::warn!(target: "fred::router", "Broadcasting error");
+            tracing::warn!(target: "ldap3::conn", "an entry with a secret");
             tracing::warn!(target: "h2::proto", "connection lost");
             tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
         });
