@@ -113,6 +113,42 @@ groups:
             tls.redirect_address. Certificate files must be readable by the service.
           runbook: docs/tasks/renew-an-expired-certificate.md
 
+      # All instances report the same state of the directory, so these three fire once for each job.
+      - alert: PosternDirectoryHeld
+        expr: max by (job) (postern_directory_held) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: A directory run waits for an administrator
+          description: >-
+            Leavers may still have access. Run `postern directory sync --dry-run`, and either confirm the changes or
+            correct the ldap settings.
+          runbook: docs/tasks/review-directory-changes.md
+
+      - alert: PosternDirectoryFailing
+        expr: max by (job) (postern_directory_consecutive_failures) >= 3
+        labels: { severity: critical }
+        annotations:
+          summary: The last {{ $value }} directory runs have failed
+          description: >-
+            Leavers keep their access. Run `postern directory test`, which names the setting that helps.
+          runbook: docs/reference/directory-errors.md
+
+      # Waits long enough for the run that follows a restart.
+      - alert: PosternDirectoryOverdue
+        expr: |-
+          time() - max by (job) (postern_directory_last_success_timestamp_seconds)
+            > 3 * max by (job) (postern_directory_interval_seconds)
+          unless max by (job) (postern_directory_consecutive_failures) >= 3
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The last successful directory run began {{ $value | humanizeDuration }} ago
+          description: >-
+            Runs do not start, or do not end. `postern directory status` shows the run that is in progress. Search the
+            log for "directory run".
+          runbook: docs/reference/directory-errors.md
+
       - alert: PosternLogLinesLost
         expr: increase(postern_log_lines_dropped_total[10m]) > 0
         labels: { severity: warning }

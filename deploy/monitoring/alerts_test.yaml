@@ -125,6 +125,50 @@ tests:
         eval_time: 25h
         exp_samples: [{ labels: '{alertname="PosternCertificateExpires", instance="ill"}', value: 1 }]
 
+  - name: a directory run is held
+    interval: 1m
+    input_series:
+      - { series: 'postern_directory_held{job="ill", instance="a"}', values: "1x20" }
+      - { series: 'postern_directory_held{job="ill", instance="b"}', values: "1x20" }
+      - { series: 'postern_directory_held{job="confirmed", instance="c"}', values: "1x13 0x7" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 14m
+      - expr: *firing
+        eval_time: 20m
+        exp_samples: [{ labels: '{alertname="PosternDirectoryHeld", job="ill"}', value: 1 }]
+
+  - name: directory runs keep failing
+    interval: 15m
+    input_series:
+      - { series: 'postern_directory_consecutive_failures{job="ill"}', values: "0 1 2 3" }
+      - { series: 'postern_directory_consecutive_failures{job="recovered"}', values: "0 1 2 0" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 30m
+      - expr: *firing
+        eval_time: 45m
+        exp_samples: [{ labels: '{alertname="PosternDirectoryFailing", job="ill"}', value: 1 }]
+
+  - name: a directory run is overdue
+    interval: 1m
+    input_series:
+      - { series: 'postern_directory_last_success_timestamp_seconds{job="ill"}', values: "0x70" }
+      - { series: 'postern_directory_interval_seconds{job="ill"}', values: "900x70" }
+      - { series: 'postern_directory_last_success_timestamp_seconds{job="hourly"}', values: "0x70" }
+      - { series: 'postern_directory_interval_seconds{job="hourly"}', values: "3600x70" }
+      - { series: 'postern_directory_last_success_timestamp_seconds{job="failing"}', values: "0x70" }
+      - { series: 'postern_directory_interval_seconds{job="failing"}', values: "900x70" }
+      - { series: 'postern_directory_consecutive_failures{job="failing"}', values: "2x59 3x10" }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 59m
+      - expr: *firing
+        eval_time: 70m
+        exp_samples:
+          - { labels: '{alertname="PosternDirectoryOverdue", job="ill"}', value: 1 }
+          - { labels: '{alertname="PosternDirectoryFailing", job="failing"}', value: 1 }
+
   - name: log lines are lost
     interval: 1m
     input_series:

@@ -34,6 +34,7 @@ use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use crate::backup::{BackupSchedule, newest_backup};
 use crate::config::{BackupSettings, CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
+use crate::ldap::{LdapReader, ReadLimits};
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
 use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
@@ -43,7 +44,7 @@ use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
-use crate::{applications, audit, logout, upkeep};
+use crate::{applications, audit, directory, logout, upkeep};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -247,6 +248,9 @@ impl App {
         tasks.add(applications::store_requests(services.monitor.clone()));
         tasks.add(logout::deliver(services.oidc.logouts.clone()));
         tasks.add(logout::sweep(services.oidc.clone()));
+        if services.directory.settings().is_some() {
+            tasks.add(directory::run_schedule(services.admin.clone()));
+        }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
     }
@@ -264,6 +268,7 @@ impl App {
         let address = self.tasks.add_listener("metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
+        self.tasks.add(directory::update_metrics(self.services.directory.clone()));
         Ok(())
     }
 
@@ -360,6 +365,10 @@ async fn open_services(
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
         Ok(services) => {
             services.applications.declare(config.declarations());
+            if let Some(ldap) = &config.ldap {
+                let reader = LdapReader::new(ldap.clone(), ReadLimits::default());
+                services.directory.connect(Arc::new(reader), ldap.directory());
+            }
             Ok(Arc::new(services))
         }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {

@@ -15,6 +15,7 @@
 //! | [`mail`] | SMTP and the queue worker |
 //! | [`ldap`] | Reads people and groups from OpenLDAP and Active Directory |
 //! | `logout` | Delivers the back-channel logouts of OpenID Connect |
+//! | `directory` | The schedule and the metrics of directory runs |
 //! | `listener` | Connections, their limits, TLS and ACME |
 //! | [`assets`] | The embedded stylesheet, icons and scripts |
 //! | [`health`] | `/healthz` and `/readyz` |
@@ -30,6 +31,7 @@ mod audit;
 pub mod backup;
 pub mod cli;
 pub mod config;
+mod directory;
 mod distinguished_name;
 pub mod health;
 pub mod ldap;

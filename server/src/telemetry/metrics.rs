@@ -49,6 +49,10 @@ declare_metrics! {
         SEALED_RECORDS = "postern_sealed_records", "Records in the last scheduled backup, by master key id";
         STORE_EMPTIED = "postern_store_emptied_timestamp_seconds", "Unix time at which the store was found empty";
         CERTIFICATE_EXPIRY = "postern_certificate_expiry_timestamp_seconds", "Unix time of the certificate's expiry";
+        DIRECTORY_HELD = "postern_directory_held", "1 while a directory run waits for an administrator, otherwise 0";
+        DIRECTORY_FAILURES = "postern_directory_consecutive_failures", "Directory runs in a row that have failed";
+        DIRECTORY_LAST_SUCCESS = "postern_directory_last_success_timestamp_seconds", "Unix time of the last good run";
+        DIRECTORY_INTERVAL = "postern_directory_interval_seconds", "Time between scheduled directory runs";
         BUILD_INFO = "postern_build_info", "Always 1, with the version as a label";
         OPEN_FDS = "process_open_fds", "Open file descriptors";
         MAX_FDS = "process_max_fds", "Maximum number of open file descriptors";
