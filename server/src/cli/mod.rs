@@ -34,7 +34,8 @@ use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
 use operator::{
-    AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, GateArgs, GroupsArgs, InvitationsArgs, Request, TokensArgs,
+    AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, DirectoryArgs, GateArgs, GroupsArgs, InvitationsArgs, Request,
+    TokensArgs,
 };
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
@@ -102,6 +103,9 @@ enum Command {
     /// Lists, resends and revokes invitations
     #[command(after_help = examples(&["invitations list"]))]
     Invitations(InvitationsArgs),
+    /// Syncs people and groups from LDAP or Active Directory
+    #[command(after_help = examples(&["directory sync --dry-run"]))]
+    Directory(DirectoryArgs),
     /// Imports and assigns hardware tokens
     #[command(after_help = examples(&["tokens import delivery.pskc"]))]
     Tokens(TokensArgs),
@@ -251,6 +255,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
         Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
         Command::Groups(args) => operator::run(config, Request::Groups(args.command), args.json).await,
+        Command::Directory(args) => operator::directory::run(config, args.command, args.json).await,
         Command::Apps(args) => operator::run(config, Request::Apps(args.command), args.json).await,
         Command::Audit(args) => operator::run(config, Request::Audit(args.command), args.json).await,
         Command::Gate(args) => operator::run(config, Request::Gate(args.command), args.json).await,
@@ -302,6 +307,12 @@ fn examples(lines: &[&str]) -> String {
     lines.iter().fold(heading.to_owned(), |text, line| text + "\n  postern " + line)
 }
 
+/// Quotes an argument of a command that the operator is to copy.
+fn quote_for_shell(text: &str) -> String {
+    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-@".contains(c));
+    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
+
 fn flag(setting: &'static Setting) -> Option<Arg> {
     let Setting { name, help, default, secrecy, .. } = setting;
     let caution =
@@ -316,7 +327,7 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 40;
+    const SCREEN_ROWS: usize = 41;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {
@@ -325,6 +336,12 @@ mod tests {
         let subcommands = command.get_subcommands().filter(|subcommand| subcommand.get_name() != "serve");
         let nested = subcommands.flat_map(|subcommand| helps(&format!("{name} {}", subcommand.get_name()), subcommand));
         std::iter::once((name.to_owned(), help.to_string())).chain(nested).collect()
+    }
+
+    #[test]
+    fn argument_is_quoted_only_if_a_shell_would_change_it() {
+        assert_eq!(quote_for_shell("/srv/postern/postern.toml"), "/srv/postern/postern.toml");
+        assert_eq!(quote_for_shell("/srv/Ada's portal"), r"'/srv/Ada'\''s portal'");
     }
 
     #[test]

@@ -1,13 +1,14 @@
 //! The result of the command: what it wrote, what may not work yet, and what to do next.
 
 use std::net::{Ipv4Addr, SocketAddr};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use serde::Serialize;
 use tokio::net::lookup_host;
 
 use super::layout::Layout;
 use super::tls::Termination;
+use crate::cli::quote_for_shell;
 use crate::config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
 use crate::listener::bind;
 
@@ -81,15 +82,9 @@ fn next_commands(layout: &Layout) -> [String; 2] {
     } else if is_container {
         ["docker compose up --detach --wait", "docker compose exec postern postern setup-link"].map(str::to_owned)
     } else {
-        let file = quote_for_shell(&layout.config_path());
+        let file = quote_for_shell(&layout.config_path().display().to_string());
         ["serve", "setup-link  # in a second terminal"].map(|command| format!("postern --config {file} {command}"))
     }
-}
-
-fn quote_for_shell(path: &Path) -> String {
-    let text = path.display().to_string();
-    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-".contains(c));
-    if is_plain { text } else { format!("'{}'", text.replace('\'', r"'\''")) }
 }
 
 /// Returns the problems that the operator can fix later without changing an answer.
@@ -126,15 +121,4 @@ async fn network_warnings(config: &Config) -> Vec<String> {
         warnings.push("unless the reverse proxy connects over loopback, add its address to trusted_proxies".to_owned());
     }
     warnings
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn path_is_quoted_only_if_a_shell_would_change_it() {
-        assert_eq!(quote_for_shell(Path::new("/srv/postern/postern.toml")), "/srv/postern/postern.toml");
-        assert_eq!(quote_for_shell(Path::new("/srv/Ada's portal")), r"'/srv/Ada'\''s portal'");
-    }
 }

@@ -1,5 +1,5 @@
-//! Commands for operators: `setup-link`, `accounts`, `invitations`, `tokens`, `apps`, `groups`, `audit`, `gate`,
-//! `clients`, `backup` and `rotate-keys`.
+//! Commands for operators: `setup-link`, `accounts`, `invitations`, `tokens`, `apps`, `groups`, `directory`, `audit`,
+//! `gate`, `clients`, `backup` and `rotate-keys`.
 //!
 //! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
 //! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
@@ -9,6 +9,7 @@ mod apps;
 mod apps_text;
 mod backup;
 mod client;
+pub(super) mod directory;
 mod execute;
 mod protocol;
 mod serverless_mfa;
@@ -31,8 +32,8 @@ pub use self::backup::backup;
 pub(super) use self::client::Connection;
 pub use self::protocol::Request;
 use self::protocol::{
-    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, Failure, GateCommand, InvitationsCommand, Output, Reply,
-    TokensCommand,
+    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
+    InvitationsCommand, Output, Reply, TokensCommand,
 };
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
@@ -44,6 +45,7 @@ pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
 pub type TokensArgs = OperatorArgs<TokensCommand>;
 pub type AppsArgs = OperatorArgs<AppsCommand>;
 pub type GroupsArgs = OperatorArgs<GroupsCommand>;
+pub type DirectoryArgs = OperatorArgs<DirectoryCommand>;
 pub type AuditArgs = OperatorArgs<AuditCommand>;
 pub type GateArgs = OperatorArgs<GateCommand>;
 pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
@@ -94,6 +96,11 @@ pub(super) async fn audit_usage(config: &Config) -> Result<Usage> {
     Ok(serde_json::from_value(client::send(config, Request::AuditUsage, |_| Ok(())).await?.json)?)
 }
 
+/// Returns the state of the directory runs, and how many accounts are linked.
+pub(super) async fn directory_summary(config: &Config) -> Result<DirectorySummary> {
+    Ok(serde_json::from_value(client::send(config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
+}
+
 /// Runs a request and prints its result.
 ///
 /// # Errors
@@ -121,6 +128,14 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
     match result {
         Ok(_) if is_list => Output::new(accounts.as_slice(), text::accounts).print(as_json),
         Ok(_) if is_export => {}
+        result => print_result(result, as_json)?,
+    }
+    Ok(())
+}
+
+/// Prints the result of a request. Fails if the request or its check has failed.
+fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
+    match result {
         Err(error) if as_json && error.is::<Failure>() => {
             println!("{}", json!({ "error": error.to_string() }));
             bail!("the command failed");
@@ -128,7 +143,7 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
         output => {
             let output = output?;
             output.print(as_json);
-            ensure!(!output.has_failed, "the check failed");
+            ensure!(!output.has_failed, "the command failed");
         }
     }
     Ok(())

@@ -3,8 +3,9 @@
 use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
-use postern_app::admin::AccountSummary;
+use postern_app::admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_app::clients::{PortableClient, PortableUser};
+use postern_app::directory::{DirectoryStatus, Progress};
 use postern_app::ui::decode_text;
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
 use serde::{Deserialize, Serialize};
@@ -22,6 +23,7 @@ pub enum Request {
     Tokens(TokensCommand),
     Apps(AppsCommand),
     Groups(GroupsCommand),
+    Directory(DirectoryCommand),
     Audit(AuditCommand),
     Gate(GateCommand),
     Clients(ClientsCommand),
@@ -44,6 +46,8 @@ pub enum Request {
     },
     /// Returns the size of the audit log.
     AuditUsage,
+    /// Returns the state of the directory runs, and how many accounts are linked.
+    DirectorySummary,
     /// Streams a backup in base64 chunks.
     Backup,
     /// `drop_old` retires the older master keys without a grace period.
@@ -258,6 +262,52 @@ pub enum TokensCommand {
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum DirectoryCommand {
+    /// Brings the accounts in line with the directory now
+    #[command(after_help = examples(&["directory sync --dry-run", "directory sync --confirm"]))]
+    Sync {
+        /// Prints the changes, and applies none
+        #[arg(long, conflicts_with = "confirm")]
+        dry_run: bool,
+        /// Also applies the changes that wait, if they are still those with this digest, or those that were printed last
+        #[arg(long, value_name = "DIGEST", num_args = 0..=1, default_missing_value = LAST_PRINTED)]
+        confirm: Option<String>,
+    },
+    /// Shows the last runs, and what waits for a confirmation
+    #[command(after_help = examples(&["directory status"]))]
+    Status,
+    /// Reads the directory, and counts its people and the members of groups
+    #[command(after_help = examples(&["directory test"]))]
+    Test,
+    /// Resolves a conflict by linking an entry to the account with its address
+    #[command(after_help = examples(&["directory link 597ae2f6-16a6-1027-98f4-d28b5365dc14 ada@example.org"]))]
+    Link {
+        /// The entry's stable id, from `directory sync --dry-run`
+        entry: String,
+        /// The email address of the conflict
+        #[arg(id = "linked", value_name = "ADDRESS")]
+        address: EmailAddress,
+    },
+    /// Makes an account independent of the directory
+    #[command(after_help = examples(&["directory unlink ada@example.org"]))]
+    Unlink(Account),
+}
+
+/// What `--confirm` stands for without a digest.
+const LAST_PRINTED: &str = "last";
+
+/// Returns what the flags of `directory sync` ask for.
+pub fn sync_request(dry_run: bool, confirm: Option<String>) -> DirectoryRequest {
+    match confirm {
+        _ if dry_run => DirectoryRequest::Preview,
+        None => DirectoryRequest::Sync,
+        Some(digest) if digest == LAST_PRINTED => DirectoryRequest::ConfirmPrinted,
+        Some(digest) => DirectoryRequest::Confirm(digest),
+    }
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AuditCommand {
     /// Prints audit events as JSON Lines, oldest first
     #[command(after_help = examples(&["audit export --application wiki.example.org --since 2027-01-01"]))]
@@ -407,6 +457,7 @@ impl Request {
             ) => false,
             Self::Accounts(_)
             | Self::Invitations(InvitationsCommand::Resend(_))
+            | Self::Directory(DirectoryCommand::Sync { dry_run: false, .. } | DirectoryCommand::Link { .. })
             | Self::Tokens(TokensCommand::Assign { .. } | TokensCommand::Unassign { .. }) => true,
             _ => false,
         }
@@ -420,6 +471,22 @@ pub struct Caller {
     pub sudo_user: String,
 }
 
+/// A directory run that has ended.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct FinishedRun {
+    pub result: RunResult,
+    /// Whether the process that did the run emails joiners.
+    pub invites: bool,
+}
+
+/// What `doctor` needs to know about directory runs.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct DirectorySummary {
+    /// `None` if the process that has the store has no directory.
+    pub status: Option<DirectoryStatus>,
+    pub linked_accounts: usize,
+}
+
 /// One of the replies to a request. The last one is `Done` or `Failed`.
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -429,6 +496,10 @@ pub enum Reply {
     Chunk(String),
     /// The number of records processed so far. Also keeps the connection alive.
     Progress(u64),
+    /// How far a directory run has come. Also keeps the connection alive.
+    DirectoryProgress(Progress),
+    /// The result of a directory run, which the command formats.
+    DirectoryRun(Box<FinishedRun>),
     Done(Output),
     Failed(Failure),
 }

@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, FactorView, HardwareTokenView, Invitation,
-    IssuedRecoveryLink, Reason,
+    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, FactorView, HardwareTokenView,
+    Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
+use postern_app::directory::{LinkStatus, LinkView};
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_app::oidc::DeviceView;
 use postern_app::setup::IssuedSetupLink;
@@ -35,7 +36,11 @@ pub fn invitations(invitations: &[Invitation]) -> String {
             address(&invitation.address),
             sanitize(invitation.display_name.as_deref().unwrap_or("-")),
             list(&invitation.groups),
-            if invitation.expired { "expired".to_owned() } else { invitation.until.clone() },
+            match invitation {
+                Invitation { sent: false, .. } => "not sent".to_owned(),
+                Invitation { expired: true, .. } => "expired".to_owned(),
+                Invitation { until, .. } => until.clone(),
+            },
         ]
     };
     table(["ADDRESS", "NAME", "GROUPS", "VALID UNTIL"], invitations.iter().map(row))
@@ -195,12 +200,14 @@ pub fn account(account: &AccountView) -> String {
         ("formerly", (!account.former_addresses.is_empty()).then(|| list(&account.former_addresses))),
         ("created", Some(account.created_at.clone())),
         ("last used", Some(last_used(account.last_used_at.as_deref()))),
-        ("disabled", account.disabled_at.clone()),
+        ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
+        ("disabled", disabled(account)),
         ("role", account.role.map(|role| role.name().to_owned())),
         ("groups", Some(list(&account.groups))),
     ];
     let mut lines = vec![address(&account.address)];
-    lines.extend(fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:9}  {}", sanitize(&value?)))));
+    lines.extend(fields.into_iter().filter_map(field));
+    lines.extend(account.directory.iter().flat_map(directory_link));
     lines.push("Factors".to_owned());
     lines.extend(or_placeholder(account.factors.iter().map(factor).collect()));
     lines.extend(account.unconfirmed_tokens.iter().map(|serial| format!("  hardware token {serial}, not confirmed")));
@@ -237,6 +244,36 @@ pub fn account(account: &AccountView) -> String {
         lines.push(format!("  and {older_events} older events: see `postern audit export --account {user_name}`"));
     }
     lines.join("\n") + "\n"
+}
+
+fn disabled(account: &AccountView) -> Option<String> {
+    let since = account.disabled_at.as_ref()?;
+    Some(match account.disabled_by[..] {
+        [DisabledBy::Directory] => format!("{since}, by the directory"),
+        [DisabledBy::Operator, DisabledBy::Directory] => format!("{since}, by an operator and by the directory"),
+        _ => since.clone(),
+    })
+}
+
+fn directory_link(link: &LinkView) -> Vec<String> {
+    let status = match link.status {
+        LinkStatus::Enabled => "enabled",
+        LinkStatus::Disabled => "disabled",
+        LinkStatus::Missing => "missing",
+    };
+    let fields = [
+        ("entry", Some(link.dn.clone())),
+        ("id", Some(link.entry_id.clone())),
+        ("status", Some(status.to_owned())),
+        ("sets name", Some(if link.sets_name { "yes" } else { "no" }.to_owned())),
+        ("groups", Some(list(&link.groups))),
+        ("proposes", link.proposed_address.as_ref().map(address)),
+    ];
+    std::iter::once("Directory".to_owned()).chain(fields.into_iter().filter_map(field)).collect()
+}
+
+fn field((label, value): (&str, Option<String>)) -> Option<String> {
+    Some(format!("  {label:9}  {}", sanitize(&value?)))
 }
 
 fn or_placeholder(lines: Vec<String>) -> Vec<String> {
@@ -291,6 +328,9 @@ pub fn diagnosis(diagnosis: &Diagnosis) -> String {
 fn reason_text(reason: &Reason) -> String {
     match reason {
         Reason::Disabled => "the account is disabled. Run `postern accounts enable`.".to_owned(),
+        Reason::DisabledByDirectory => {
+            "the directory has disabled the account. Enable the person there, or unlink the account first.".to_owned()
+        }
         Reason::NoAccount => "no account has this address. Signing in with it creates one.".to_owned(),
         Reason::SignUpClosed => {
             "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
@@ -298,6 +338,7 @@ fn reason_text(reason: &Reason) -> String {
         Reason::Invited { until } => {
             format!("the account has not signed in yet. Its invitation is valid until {until}.")
         }
+        Reason::InvitationNotSent => "no invitation has been sent yet. Run `postern accounts invite`.".to_owned(),
         Reason::InvitationExpired => "the invitation has expired. Run `postern accounts invite`.".to_owned(),
         Reason::InvitationRevoked => "the invitation was revoked. Run `postern accounts invite`.".to_owned(),
         Reason::MailboxDisabled => "this is a subaddress of a disabled account, so it cannot sign up.".to_owned(),
@@ -379,6 +420,8 @@ mod tests {
             user_name: address[..3].to_owned(),
             display_name: None,
             disabled_at: factors.is_empty().then(|| "2027-01-17T08:00:00Z".to_owned()),
+            directory: None,
+            has_unsent_invitation: false,
             role: Some(Role::Auditor),
             address: display_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
@@ -449,7 +492,17 @@ mod tests {
             user_name: "ada".to_owned(),
             display_name: Some("\u{1b}[2JAda".to_owned()),
             former_addresses: Vec::new(),
-            disabled_at: None,
+            disabled_at: Some("2027-01-17T08:00:00Z".to_owned()),
+            disabled_by: vec![DisabledBy::Directory],
+            directory: Some(LinkView {
+                entry_id: "1".to_owned(),
+                dn: "cn=\u{1b}[2JAda".to_owned(),
+                status: LinkStatus::Missing,
+                sets_name: true,
+                groups: Vec::new(),
+                proposed_address: None,
+            }),
+            has_unsent_invitation: false,
             role: None,
             groups: Vec::new(),
             unconfirmed_tokens: Vec::new(),
@@ -467,6 +520,7 @@ mod tests {
         };
         let output = super::account(&account);
         assert!(!output.contains('\u{1b}') && output.contains("[2Jphone"), "{output:?}");
+        assert!(output.contains("Z, by the directory") && output.contains("  status     missing"), "{output}");
         assert!(output.contains("and 8 older events"), "{output}");
         assert!(output.contains("  totp: ") && output.contains("never used"), "{output}");
     }
@@ -477,6 +531,8 @@ mod tests {
         let factor = || "totp".to_owned();
         for (reason, part) in [
             (Reason::Disabled, "accounts enable"),
+            (Reason::DisabledByDirectory, "Enable the person there"),
+            (Reason::InvitationNotSent, "accounts invite"),
             (Reason::NoAccount, "creates one"),
             (Reason::SignUpClosed, "Invite it"),
             (Reason::Invited { until: until() }, "2027-01-15"),

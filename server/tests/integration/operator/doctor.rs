@@ -156,3 +156,21 @@ async fn clock_skew_is_reported() {
         assert_eq!((status, severity(&report, "clock").as_str()), expected, "{report}");
     }
 }
+
+#[tokio::test]
+async fn doctor_reports_an_unreachable_directory_and_lists_plaintext() {
+    let postern = Postern::embedded().await;
+    assert!(!findings(&postern, &[]).1.to_string().contains(r#""subject":"directory"#));
+    let settings = [
+        ("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_LDAP_URL", "ldap://127.0.0.1:1"),
+        ("POSTERN_LDAP_ALLOW_PLAINTEXT", "true"),
+        ("POSTERN_LDAP_BASE_DN", "dc=example,dc=org"),
+        ("POSTERN_LDAP_BIND_DN", "cn=postern,dc=example,dc=org"),
+        ("POSTERN_LDAP_BIND_PASSWORD", "secret"),
+    ];
+    let (_, report) = findings(&postern, &settings);
+    let severities = ["directory", "ldap.allow_plaintext", "directory runs"].map(|subject| severity(&report, subject));
+    assert_eq!(severities, ["problem", "advice", "advice"]);
+}

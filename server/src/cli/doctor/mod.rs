@@ -1,5 +1,7 @@
 //! `postern doctor`: diagnoses an installation. It changes nothing, and can run next to a running portal.
 
+mod directory;
+
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
@@ -100,6 +102,7 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
     findings.extend(check_applications(config).await);
+    findings.extend(directory::check(config).await);
     findings.extend(check_audit_log(config).await.map(|finding| ("audit log", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));

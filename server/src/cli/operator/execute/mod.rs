@@ -1,5 +1,7 @@
 //! Executes operator requests, either in the server or directly in the CLI process.
 
+mod directory;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 
@@ -75,6 +77,8 @@ async fn dispatch(
         Request::Tokens(command) => tokens(admin, command).await?,
         Request::Apps(command) => Box::pin(apps(admin, command)).await?,
         Request::Groups(command) => groups(admin, command).await?,
+        Request::Directory(command) => Box::pin(directory::execute(services, admin, command, replies)).await?,
+        Request::DirectorySummary => directory::summarize(admin).await?,
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
         Request::Clients(ClientsCommand::Create { owner }) => {
