@@ -78,10 +78,10 @@ struct Cursor {
 }
 
 #[derive(Deserialize, IntoParams)]
-struct AccountPath {
+pub(super) struct AccountPath {
     /// An id, a user name or an address. A former address works only to show, disable or delete the account.
     #[param(example = "ada@example.org")]
-    account: String,
+    pub account: String,
 }
 
 #[derive(Deserialize, IntoParams)]

@@ -46,7 +46,7 @@ struct DryRun {
 /// Refuses every query parameter, so that `dry_run` is not ignored by a route that has no dry run.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct NoParameters {}
+pub(super) struct NoParameters {}
 
 /// All applications.
 #[derive(Serialize, ToSchema)]

@@ -16,13 +16,14 @@
 //! | `application_profile` | what the console shows about an application |
 //! | `people`, `bulk`, `reminders` | the console's list of people, and actions on several of them |
 //! | `invitees` | reading the people to invite from forms and files |
-//! | `console`, `api`, `api_applications` | pages and JSON routes |
+//! | `console`, `api`, `api_applications`, `api_directory` | pages and JSON routes |
 //! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
 //! | `tables` | what the status routes, test emails and the checklist store |
 
 mod access;
 mod api;
 mod api_applications;
+mod api_directory;
 mod application_profile;
 mod applications;
 mod audit;
@@ -92,7 +93,7 @@ use crate::ui::Routes;
 /// Returns the console and the routes of the API that take an admin token.
 pub fn routes(admin: &AdminService, process: Arc<dyn status_api::Process>) -> Routes {
     let authorizer = Authorizer::new(admin);
-    console::routes(&authorizer)
-        .provide(Arc::clone(&process))
-        .api(api::routes(process).merge(api_applications::routes()).with_state(authorizer))
+    console::routes(&authorizer).provide(Arc::clone(&process)).api(
+        api::routes(process).merge(api_applications::routes()).merge(api_directory::routes()).with_state(authorizer),
+    )
 }

@@ -110,7 +110,7 @@ kinds! {
     NOT_ENROLLED: NOT_FOUND "not-enrolled" "Factor not found" "The factor does not exist or belongs to someone else.";
     NO_API_KEY: NOT_FOUND "no-api-key" "API key not found"
         "This API key was not sent to this email address, or it was not activated within 24 hours.";
-    NO_ADMIN_OBJECT: NOT_FOUND "no-such-object" "Not found" "There is no such account, invitation, group, application or hardware token.";
+    NO_ADMIN_OBJECT: NOT_FOUND "no-such-object" "Not found" "There is no such account, invitation, group, application, hardware token or directory.";
     NO_VAULT: NOT_FOUND "no-vault" "Vault not found" "There is no vault for this user hash, or it is empty.";
     NO_QUORUM_SESSION: NOT_FOUND "no-quorum-session" "Quorum session not found" "There is no quorum session with this id.";
     NO_DRILL: NOT_FOUND "no-drill" "Drill not found" "There is no drill with this id, or nobody used it for 400 days.";
