@@ -154,10 +154,10 @@ quorum-library: setup-node ## Copies the Ed25519 library into public/
 	for file in index.js LICENSE; do cp end2end/node_modules/@noble/ed25519/$$file public/quorum/vendor/; done)
 
 LUCIDE := lucide-static@1.94.0
-ICONS := arrow-down arrow-left arrow-right arrow-up arrow-up-right ban chart-column check chevron-down chevron-right \
-	chevrons-up-down circle-alert clock code-xml copy database download ellipsis file-text globe key laptop layout-grid \
-	life-buoy lock log-in mail menu plus rectangle-ellipsis search settings-2 shield-check smartphone square-terminal \
-	triangle-alert upload usb user users x
+ICONS := arrow-down arrow-left arrow-right arrow-up arrow-up-right ban book-user chart-column check chevron-down \
+	chevron-right chevrons-up-down circle-alert clock code-xml copy database download ellipsis file-text globe key laptop \
+	layout-grid life-buoy lock log-in mail menu plus rectangle-ellipsis search settings-2 shield-check smartphone \
+	square-terminal triangle-alert upload usb user users x
 
 icons: ## Copies the icons from Lucide into public/
 	$(call step,icons,package=$$(mktemp -d); tar -xzf "$$package/$$(npm pack --silent --pack-destination "$$package" $(LUCIDE))" -C "$$package"; \

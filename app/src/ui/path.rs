@@ -115,6 +115,8 @@ pub enum Page {
     AdminApiTokens,
     AdminNewApiToken,
     AdminRevokeApiToken,
+    AdminDirectory,
+    AdminLinkEntry,
     /// Target of the "This wasn't me" link in notifications.
     ReportChange,
     /// Redeems a recovery link.
@@ -150,6 +152,7 @@ pub enum Page {
 }
 
 impl Page {
+    #[expect(clippy::too_many_lines, reason = "one line for each page")]
     pub const fn path(self) -> &'static str {
         match self {
             Self::Overview => "/",
@@ -225,6 +228,8 @@ impl Page {
             Self::AdminApiTokens => "/admin/api-tokens",
             Self::AdminNewApiToken => "/admin/api-tokens/new",
             Self::AdminRevokeApiToken => "/admin/api-tokens/revoke",
+            Self::AdminDirectory => "/admin/directory",
+            Self::AdminLinkEntry => "/admin/directory/link",
             Self::ReportChange => "/not-me",
             Self::Recover => "/recover",
             Self::Gate => "/gate",

@@ -7,6 +7,7 @@ mod api_tokens;
 mod applications;
 mod audit;
 mod components;
+mod directory;
 mod download;
 mod email;
 mod groups;
@@ -42,6 +43,7 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
         people::routes(authorizer),
         person::routes(),
         groups::routes(),
+        directory::routes(),
         hardware_tokens::routes(),
         applications::routes(),
         audit::routes(authorizer),
@@ -62,6 +64,8 @@ pub(super) struct Frame {
     /// `None` for the demo's administrator.
     pub role: Option<Role>,
     pub totals: Totals,
+    /// Whether a directory is connected.
+    pub has_directory: bool,
 }
 
 /// How many items the lists of the sidebar have.
@@ -94,7 +98,8 @@ impl Frame {
             None
         };
         let totals = Totals::load(admin).await?;
-        Ok(Self { page, permissions, flash: FlashMessage::default(), now: site().now(), role, totals })
+        let has_directory = admin.directory.settings().is_some();
+        Ok(Self { page, permissions, flash: FlashMessage::default(), now: site().now(), role, totals, has_directory })
     }
 
     pub fn has(&self, permission: Permission) -> bool {

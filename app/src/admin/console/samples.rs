@@ -8,11 +8,12 @@ use postern_core::model::{
 
 use super::health::Health;
 use super::{
-    Frame, Totals, api_tokens, applications, audit, groups, hardware_tokens, no_access, overview, people, person,
-    settings,
+    Frame, Totals, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview, people,
+    person, settings,
 };
 use crate::admin::status_api::{MailServer, StoreStatus};
 use crate::admin::{AccountState, AccountSummary, MailStatus};
+use crate::directory::{LinkStatus, LinkView};
 use crate::settings::Settings;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
@@ -25,11 +26,13 @@ pub fn samples(samples: &mut Samples) {
         now: at(),
         role: Some(role),
         totals: Totals { people: 52, groups: 3, applications: 2 },
+        has_directory: false,
     };
     applications::samples(samples, &frame);
     overview::samples::samples(samples, &frame);
     people::samples::samples(samples, &frame);
     groups::samples::samples(samples, &frame);
+    directory::samples::samples(samples, &frame);
     hardware_tokens::samples::samples(samples, &frame);
     api_token_samples(samples, &frame);
     no_access_samples(samples, &frame);
@@ -99,6 +102,18 @@ fn address() -> DisplayAddress {
     (&"ada@example.org".parse::<EmailAddress>().expect("an address")).into()
 }
 
+/// Returns the entry of somebody whose name and group `staff` are from the directory.
+pub(super) fn link() -> LinkView {
+    LinkView {
+        entry_id: "6f1c2a54-8d0e-4b7a-9c35-1e2f3a4b5c6d".into(),
+        dn: "uid=bruno,ou=people,dc=example,dc=org".into(),
+        status: LinkStatus::Enabled,
+        sets_name: true,
+        groups: vec!["staff".parse().expect("a group")],
+        proposed_address: None,
+    }
+}
+
 pub(super) fn summary() -> AccountSummary {
     AccountSummary {
         id: "AQEBAQEBAQEBAQEBAQEBAQ".into(),
@@ -109,6 +124,8 @@ pub(super) fn summary() -> AccountSummary {
         created_at: at().rfc3339(),
         last_used_at: Some(at().rfc3339()),
         disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
         role: Some(Role::Auditor),
         factors: vec!["totp".into()],
         sessions: 1,

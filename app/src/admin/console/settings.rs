@@ -9,7 +9,7 @@ use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 use super::components::{Columns, ConsolePage, Panel, SCRIPTS, Section, Status};
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
-use super::{Frame, load};
+use super::{Frame, directory, load};
 use crate::admin::status_api::{MailServer, Process};
 use crate::admin::{AdminService, MailStatus, Result};
 use crate::i18n::{self, time};
@@ -44,7 +44,8 @@ pub fn view(frame: Frame, settings: &Settings, health: &Health, own_address: &st
     ];
     let test = frame.has(Permission::SupportAccounts).then(|| test_email_section(&frame, own_address));
     let backups = (!has_backups).then(backups_section);
-    let side = (mail_section(health, frame.now), test, store_section(health), backups).into_any();
+    let directory = (!frame.has_directory).then(directory::not_connected_section);
+    let side = (mail_section(health, frame.now), test, store_section(health), backups, directory).into_any();
     let lede = t!("console-settings-intro").into_any();
     view! {
         <ConsolePage frame title=t!("console-settings") lede>

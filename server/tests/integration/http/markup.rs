@@ -58,7 +58,7 @@ const UNLINKED_FORMS: [(&str, &[&str]); 24] = [
 ];
 
 /// The forms that an administrator posts directly, because most of them need other fields to be valid.
-const ADMIN_FORMS: [(&str, &[&str]); 23] = [
+const ADMIN_FORMS: [(&str, &[&str]); 26] = [
     ("/forms/account/hardware-token", &["serial", "code", "next_code"]),
     ("/forms/admin/api-tokens/create", &["name", "scope", "days"]),
     ("/forms/admin/api-tokens/revoke", &["token"]),
@@ -70,6 +70,9 @@ const ADMIN_FORMS: [(&str, &[&str]); 23] = [
     ("/forms/admin/hardware-tokens/import", &["file", "password"]),
     ("/forms/admin/hardware-tokens/unassign", &["serial", "account"]),
     ("/forms/admin/hardware-tokens/delete", &["serial"]),
+    ("/forms/admin/directory/run", &["action"]),
+    ("/forms/admin/directory/confirm", &["digest"]),
+    ("/forms/admin/directory/link", &["entry", "address"]),
     ("/forms/admin/groups/create", &["name", "description"]),
     ("/forms/admin/groups/change", &["id", "name", "description"]),
     ("/forms/admin/groups/delete", &["group"]),

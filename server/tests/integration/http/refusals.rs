@@ -149,7 +149,7 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let interns = app.services().admin.create_group(&interns).await.expect("a group");
     let id = &*app.services().admin.account(&ADA).await.expect("an account").id;
     let change = |action| [("id", id), ("action", action)];
-    let rows: [Row<'_>; 33] = [
+    let rows: [Row<'_>; 36] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),
         (
             "/forms/account/hardware-token",
@@ -180,6 +180,9 @@ async fn check_administrator(collector: &mut ErrorCollector) {
         ("/forms/admin/hardware-tokens/assign", "nobody chosen", &[("serial", "TK1")]),
         ("/forms/admin/hardware-tokens/unassign", "no token", &[("serial", "TK1"), ("account", ADA)]),
         ("/forms/admin/hardware-tokens/delete", "no token", &[("serial", "TK1")]),
+        ("/forms/admin/directory/run", "no directory", &[("action", "test")]),
+        ("/forms/admin/directory/confirm", "no directory", &[("digest", "x")]),
+        ("/forms/admin/directory/link", "malformed", &[("entry", "x"), ("address", "ada")]),
         ("/forms/admin/groups/create", "bad name", &[("name", "a b")]),
         ("/forms/admin/groups/create", "name taken", &[("name", "Interns")]),
         ("/forms/admin/groups/change", "bad name", &[("id", &interns.id), ("name", "a b")]),

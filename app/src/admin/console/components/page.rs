@@ -118,11 +118,15 @@ fn sidebar(frame: &Frame) -> Sidebar {
     if frame.has(Permission::ReadAuditLog) {
         main.push(link(Page::AdminAudit, t!("console-audit-log"), IconName::FileText, None));
     }
-    let other = vec![
+    let mut other = Vec::new();
+    if frame.has_directory || frame.page == Page::AdminDirectory {
+        other.push(link(Page::AdminDirectory, t!("console-directory"), IconName::BookUser, None));
+    }
+    other.extend([
         link(Page::AdminHardwareTokens, t!("console-hardware-tokens"), IconName::Token, None),
         link(Page::AdminApiTokens, t!("console-api-tokens"), IconName::Code, None),
         link(Page::AdminSettings, t!("console-settings"), IconName::Sliders, None),
-    ];
+    ]);
     Sidebar { lists: vec![main, other], role: frame.role.map_or_else(|| t!("layout-demo"), i18n::role) }
 }
 

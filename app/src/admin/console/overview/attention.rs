@@ -8,15 +8,19 @@ use super::Report;
 use super::figures::{add_administrator_url, people_url};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{EmptyState, Item, Items, NavLink, Panel, names_in_sentence, person_url, url};
+use crate::admin::console::directory::{Directory, health_problem};
 use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
 use crate::admin::status_api::BackupStatus;
+use crate::directory::{self, EntryProblemKind};
 use crate::i18n::{self, Message};
 use crate::ui::prelude::*;
 use crate::users::AccountStatus;
 
 /// From this age on, the chart of a demo has a noticeable gap.
 const OLD_SAMPLE_HISTORY: Duration = Duration::from_hours(7 * 24);
+
+const MAX_NAMED_CONFLICTS: usize = 3;
 
 struct Problem {
     icon: IconName,
@@ -26,11 +30,17 @@ struct Problem {
 }
 
 pub fn panel(frame: &Frame, report: &Report) -> AnyView {
+    let directory = report.directory.as_ref();
+    let last_run = directory.and_then(|directory| directory.report.as_ref());
     let problems = [
         store(report),
         mail_server(report),
+        directory.and_then(directory_health),
+        last_run.and_then(leaver_with_access),
         old_sample_history(frame, &report.overview),
         rejected_invitations(frame, &report.rejected),
+        last_run.and_then(waiting_adoptions),
+        last_run.and_then(directory_conflicts),
         not_enrolled(frame, &report.overview),
         single_administrator(frame, &report.overview.administrators),
         report.backups.and_then(old_backup),
@@ -69,6 +79,37 @@ fn mail_server(report: &Report) -> Option<Problem> {
         message: message!("console-problem-mail"),
         action: Some(NavLink::new(t!("console-check-mail-server"), Page::AdminSettings.path())),
     })
+}
+
+fn directory_problem(tone: Tone, message: Message) -> Problem {
+    let action = NavLink::new(t!("console-directory-attention"), Page::AdminDirectory.path());
+    Problem { icon: IconName::BookUser, tone, message, action: Some(action) }
+}
+
+fn directory_health(directory: &Directory) -> Option<Problem> {
+    health_problem(&directory.status).map(|(tone, message)| directory_problem(tone, message))
+}
+
+fn leaver_with_access(report: &directory::Report) -> Option<Problem> {
+    let problem = report.problems.iter().find(|problem| problem.kind == EntryProblemKind::LastAdministrator)?;
+    let message = Message::new(t!("console-directory-attention", "last-administrator"), problem.kind.message());
+    Some(directory_problem(Tone::Negative, message))
+}
+
+/// A held run includes the adoptions, and is listed already.
+fn waiting_adoptions(report: &directory::Report) -> Option<Problem> {
+    let count = report.counts.waiting.adopt;
+    let title = t_count!("console-directory-attention", "adoptions", count = count);
+    let message = Message::new(title, t!("console-directory-attention", "unlinked"));
+    (count > 0 && report.hold.is_none()).then(|| directory_problem(Tone::Warning, message))
+}
+
+fn directory_conflicts(report: &directory::Report) -> Option<Problem> {
+    let count = report.counts.conflicts;
+    let title = t_count!("console-directory-attention", "conflicts", count = count);
+    let first = report.conflicts.iter().filter_map(|conflict| conflict.person.address.clone());
+    let addresses: Vec<_> = first.take(MAX_NAMED_CONFLICTS).collect();
+    (count > 0).then(|| directory_problem(Tone::Warning, Message::new(title, names_in_sentence(&addresses, count))))
 }
 
 fn old_sample_history(frame: &Frame, overview: &Overview) -> Option<Problem> {

@@ -13,6 +13,7 @@ use std::sync::Arc;
 use postern_core::model::Permission;
 
 use super::components::{ConsolePage, SCRIPTS};
+use super::directory::Directory;
 use super::health::Health;
 use super::{Frame, load};
 use crate::admin::email::RejectedInvitations;
@@ -32,6 +33,8 @@ struct Report {
     store_memory: Option<StoreMemory>,
     /// `None` if no backups are scheduled.
     backups: Option<BackupStatus>,
+    /// `None` if no directory is connected.
+    directory: Option<Directory>,
 }
 
 pub fn routes() -> Routes {
@@ -46,6 +49,7 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
         health: Health::load(&admin, process.as_ref()).await?,
         store_memory: process.store_memory().await,
         backups: process.backup_status().await,
+        directory: Directory::load(&admin).await?,
     };
     let (name, value) = chart::AS_TABLE;
     let as_table = query(name).is_some_and(|given| given == value);

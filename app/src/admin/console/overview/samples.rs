@@ -7,7 +7,7 @@ use postern_core::model::Role;
 use super::{PAGE, Report, view};
 use crate::admin::console::health::Health;
 use crate::admin::console::samples::healthy;
-use crate::admin::console::{Frame, Totals};
+use crate::admin::console::{Frame, Totals, directory};
 use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
 use crate::admin::status_api::{BackupStatus, StoreStatus};
@@ -22,6 +22,10 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let administrator = || frame(PAGE, Role::Administrator);
     samples.add("admin-overview", PAGE, || view(administrator(), &troubled(), false));
     samples.add("admin-overview-auditor", PAGE, || view(frame(PAGE, Role::Auditor), &troubled(), true));
+    samples.add("admin-overview-directory", PAGE, || {
+        let report = Report { directory: Some(directory::samples::held()), ..empty() };
+        view(Frame { has_directory: true, ..administrator() }, &report, false)
+    });
     samples.add("admin-overview-empty", PAGE, || {
         view(Frame { totals: Totals::default(), ..administrator() }, &empty(), false)
     });
@@ -38,7 +42,14 @@ fn empty() -> Report {
         is_checklist_hidden: false,
         last_sample_day: None,
     };
-    Report { overview, rejected: RejectedInvitations::default(), health: healthy(), store_memory: None, backups: None }
+    Report {
+        overview,
+        rejected: RejectedInvitations::default(),
+        health: healthy(),
+        store_memory: None,
+        backups: None,
+        directory: None,
+    }
 }
 
 fn troubled() -> Report {

@@ -11,6 +11,7 @@ use serde_json::json;
 use tempfile::NamedTempFile;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
+use testkit::fake_directory::FakeDirectory;
 use url::form_urlencoded::{Serializer, parse};
 
 use crate::http::accounts::{ADA, GRACE, Owner, signed_in};
@@ -49,6 +50,8 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/groups/edit?id={group}", MANAGE),
     ("/groups/add-people?id={group}", MANAGE),
     ("/groups/delete?id={group}", MANAGE),
+    ("/directory", ALL),
+    ("/directory/link", MANAGE),
     ("/hardware-tokens", ALL),
     ("/hardware-tokens/assign", SUPPORT),
     ("/hardware-tokens/take-back?id=HELD", SUPPORT),
@@ -112,6 +115,9 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("groups/create", &[("name", "sales")], MANAGE),
     ("groups/change", &[("id", "{group}"), ("name", "trainees")], MANAGE),
     ("groups/delete", &[("group", "{group}")], MANAGE),
+    ("directory/run", &[("action", "test")], MANAGE),
+    ("directory/confirm", &[("digest", "outdated")], MANAGE),
+    ("directory/link", &[("entry", "gone"), ("address", GRACE)], MANAGE),
     ("settings/test-email", &[("address", GRACE)], SUPPORT),
     ("people/test-email", &[("id", "grace.hopper")], SUPPORT),
     ("hide-checklist", &[], MANAGE),
@@ -145,8 +151,10 @@ const PERSON_FORMS: &[(&str, (&str, &str), &[Role])] = &[
 ];
 
 /// The forms that are shown only after an edit, a preview, a replaced secret or a new key, so no link leads to them.
-const OCCASIONAL_FORMS: [&str; 4] = [
+const OCCASIONAL_FORMS: [&str; 6] = [
     "/forms/admin/applications/access",
+    "/forms/admin/directory/confirm",
+    "/forms/admin/directory/link",
     "/forms/admin/invitations/import",
     "/forms/admin/applications/remove-previous-secret",
     "/forms/admin/person/approve-key",
@@ -165,6 +173,7 @@ struct Portal {
 impl Portal {
     async fn open(role: Option<Role>) -> Self {
         let (app, rules) = gate::open(Backend::Embedded, &[]).await;
+        FakeDirectory::connect(&app.services().directory, &[]);
         let admin = &app.services().admin;
         Owner::sign_up(&app, GRACE).await;
         for address in [COLLEAGUE, "unenrolled@example.org", "leaver@example.org"] {
