@@ -13,6 +13,12 @@ pub fn Count(count: usize) -> impl IntoView {
     view! { <span class="count">{i18n::number(count)}</span> }.into_any()
 }
 
+/// The name of an entry in the directory. It wraps after its commas.
+pub fn distinguished_name(dn: &str) -> AnyView {
+    let parts = dn.split_inclusive(',').map(|part| view! { {part.to_owned()}<wbr /> }).collect_view();
+    view! { <code class="long-text" dir="ltr" data-as-is="">{parts}</code> }.into_any()
+}
+
 /// A state in words, with an icon or else a dot.
 #[component]
 pub fn Status(
@@ -43,6 +49,11 @@ pub fn AccountStateBadge(
     } else {
         view! { <Badge text tone /> }.into_any()
     }
+}
+
+/// Marks a person or a group that follows the directory.
+pub fn directory_badge() -> AnyView {
+    view! { <Badge text=t!("console-from-directory") /> }.into_any()
 }
 
 /// A person's avatar and name, as a link to their page.

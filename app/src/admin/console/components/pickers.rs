@@ -19,10 +19,16 @@ pub fn GroupPicker(
     /// The names of the groups that are checked.
     #[prop(optional)]
     chosen: Vec<String>,
+    /// The names of the groups that are checked and read-only. The form does not post them.
+    #[prop(optional)]
+    fixed: Vec<String>,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
-    let is_chosen = |group: &GroupView| chosen.iter().any(|name| name.eq_ignore_ascii_case(&group.name));
+    let is_chosen = |group: &GroupView| chosen.iter().chain(&fixed).any(|name| name.eq_ignore_ascii_case(&group.name));
     let chip = |group: GroupView| {
+        if fixed.iter().any(|name| name.eq_ignore_ascii_case(&group.name)) {
+            return fixed_chip(group.name);
+        }
         let checked = is_chosen(&group);
         view! { <CheckboxChip name value=group.name.clone() label=group.name count=group.members checked /> }.into_any()
     };
@@ -37,6 +43,17 @@ pub fn GroupPicker(
             <div class="options">{visible.into_iter().map(&chip).collect_view()}{children.map(|children| children())}</div>
             {(!others.is_empty()).then(|| more_groups(others.into_iter().map(&chip).collect()))}
         </fieldset>
+    }
+    .into_any()
+}
+
+fn fixed_chip(name: String) -> AnyView {
+    view! {
+        <label class="checkbox-chip">
+            <input type="checkbox" checked=true disabled=true />
+            {name}
+            <Icon name=IconName::Lock />
+        </label>
     }
     .into_any()
 }

@@ -2,7 +2,7 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::{application_list, members_of, parents, requested_group};
+use super::{application_list, explain_in_file, members_of, parents, requested_group};
 use crate::admin::console::components::{
     Banner, Confirmation, ConsolePage, Panel, PersonLink, SCRIPTS, group_url, url,
 };
@@ -56,7 +56,7 @@ pub fn view(frame: Frame, details: GroupDetails, members: Vec<AccountSummary>) -
 }
 
 fn obstacles(GroupDetails { group, applications, is_in_file, .. }: GroupDetails) -> AnyView {
-    let reason = if is_in_file { t!("console-group-in-file") } else { t!("console-group-in-use") };
+    let reason = if is_in_file { explain_in_file(&group) } else { t!("console-group-in-use") };
     let applications = (!applications.is_empty()).then(|| view! { <Panel>{application_list(applications)}</Panel> });
     let href = group_url(&group.id);
     view! {

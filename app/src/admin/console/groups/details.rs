@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use super::{application_list, members_of, requested_group};
 use crate::admin::console::components::{
     AccountStateBadge, Column, Columns, ConsolePage, EmptyLine, EmptyState, Filters, NavLink, Pager, Panel, PersonLink,
-    Place, SCRIPTS, Search, Table, quiet_link, url,
+    Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{
@@ -41,13 +41,14 @@ pub fn view(frame: Frame, GroupDetails { group, applications, .. }: GroupDetails
     let count = t_count!("console-group-member-count", count = group.members);
     let description = group.description.clone().map(|text| view! { <bdi>{text}</bdi>" · " });
     let lede = view! { {description}<span class="one-line">{count}</span> }.into_any();
-    let side = applications_panel(applications);
+    let badge = group.directory_dn.is_some().then(directory_badge);
+    let side = (group.directory_dn.as_deref().map(directory_panel), applications_panel(applications)).into_any();
     let members = if group.members == 0 {
         view! { <Panel><EmptyState icon=IconName::Users title=t!("console-group-no-members") /></Panel> }.into_any()
     } else {
         member_list(&frame, &group, members)
     };
-    view! { <ConsolePage frame title=group.name lede actions><Columns side>{members}</Columns></ConsolePage> }
+    view! { <ConsolePage frame title=group.name nostrip:badge=badge lede actions><Columns side>{members}</Columns></ConsolePage> }
         .into_any()
 }
 
@@ -57,6 +58,17 @@ fn actions(id: &str) -> AnyView {
         <ButtonLink label=t!("console-edit") href=href(Page::AdminEditGroup) kind=Kind::Outlined />
         <ButtonLink label=t!("console-delete") href=href(Page::AdminDeleteGroup) kind=Kind::Danger />
         <ButtonLink label=t!("console-group-add-people") href=href(Page::AdminAddMembers) icon=IconName::Plus />
+    }
+    .into_any()
+}
+
+fn directory_panel(dn: &str) -> AnyView {
+    let dn = distinguished_name(dn);
+    view! {
+        <Panel title=t!("console-group-mapped") is_padded=true>
+            <p>{dn}</p>
+            <p class="hint">{t!("console-group-mapped", "text")}</p>
+        </Panel>
     }
     .into_any()
 }
@@ -102,7 +114,8 @@ fn member_list(frame: &Frame, group: &GroupView, Members { search, is_first_page
 
 fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView> {
     let name = person.name().to_owned();
-    let may_remove = frame.may_change(person.role.is_some(), ManageAccounts);
+    let is_synced = group.name.parse().is_ok_and(|name| person.has_group_from_directory(&name));
+    let may_remove = !is_synced && frame.may_change(person.role.is_some(), ManageAccounts);
     let remove = may_remove.then(|| {
         let parameters = [("action", "remove-group"), ("to", &group.name), ("person", &person.id), ("from", &group.id)];
         let href = url(Page::AdminBulkAction, &parameters);
@@ -111,8 +124,9 @@ fn row(frame: &Frame, group: &GroupView, person: AccountSummary) -> Vec<AnyView>
     });
     let status = view! { <AccountStateBadge state=person.state is_in_list=true /> }.into_any();
     let is_invited = person.state == AccountState::Invited;
+    let origin = is_synced.then(|| (" ", directory_badge()));
     let mut cells = vec![
-        view! { <PersonLink id=person.id name is_invited /> }.into_any(),
+        view! { <PersonLink id=person.id name is_invited />{origin} }.into_any(),
         view! { <bdi>{person.address.address}</bdi> }.into_any(),
         status,
     ];

@@ -2,7 +2,7 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::{parents, requested_group};
+use super::{explain_in_file, parents, requested_group};
 use crate::admin::console::components::{Banner, ConsolePage, FormPanel, SCRIPTS, group_url};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
 use crate::admin::{AdminRefusal, AdminService, GroupDetails, GroupFields, Result};
@@ -85,7 +85,8 @@ pub fn edit_view(frame: Frame, GroupDetails { group, is_in_file, .. }: GroupDeta
     let mut hidden = vec![(field!(ChangeGroup.id), group.id.clone())];
     let name = if is_in_file {
         hidden.push((field!(ChangeGroup.name), group.name.clone()));
-        view! { <Banner tone=Tone::Neutral>{t!("console-group-in-file")}</Banner> }.into_any()
+        let reason = explain_in_file(&group);
+        view! { <Banner tone=Tone::Neutral>{reason}</Banner> }.into_any()
     } else {
         let warning = view! { <Banner tone=Tone::Warning>{t!("console-group-rename-warning")}</Banner> };
         (name_field(&frame, ChangeGroup::PATH, &group.name), warning).into_any()

@@ -3,8 +3,8 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use crate::admin::console::components::{
-    Column, ConsolePage, EmptyState, Filters, Place, SCRIPTS, Search, group_url, names_in_cell, paged_table,
-    requested_offset, url,
+    Column, ConsolePage, EmptyState, Filters, Place, SCRIPTS, Search, directory_badge, group_url, names_in_cell,
+    paged_table, requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
 use crate::admin::{AdminService, GroupView, Result};
@@ -56,14 +56,15 @@ fn results(mut groups: Vec<GroupView>, search: &str, offset: usize) -> AnyView {
     paged_table(columns, groups, offset, row, |offset| url(PAGE, &[("search", search), ("offset", offset)]))
 }
 
-fn row(GroupView { id, name, description, members, applications }: GroupView) -> Vec<AnyView> {
+fn row(GroupView { id, name, description, members, applications, directory_dn }: GroupView) -> Vec<AnyView> {
     let applications = if applications.is_empty() {
         t!("console-group-no-applications")
     } else {
         names_in_cell(&applications, MAX_APPLICATIONS_WIDTH)
     };
+    let origin = directory_dn.map(|_| (" ", directory_badge()));
     vec![
-        view! { <a class="named" href=group_url(&id)><bdi>{name}</bdi></a> }.into_any(),
+        view! { <a class="named" href=group_url(&id)><bdi>{name}</bdi></a>{origin} }.into_any(),
         description.map(|text| view! { <bdi class="long-text">{text}</bdi> }).into_any(),
         view! { <span class="one-line">{t_count!("console-group-member-count", count = members)}</span> }.into_any(),
         applications.into_any(),

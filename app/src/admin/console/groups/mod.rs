@@ -46,6 +46,11 @@ fn parents(group: &GroupView) -> Vec<NavLink> {
     vec![NavLink::new(&group.name, group_url(&group.id))]
 }
 
+/// Says why a group that the configuration names can be neither renamed nor deleted.
+fn explain_in_file(group: &GroupView) -> String {
+    if group.directory_dn.is_some() { t!("console-group-mapped", "fixed") } else { t!("console-group-in-file") }
+}
+
 fn application_list(applications: Vec<GroupApplication>) -> AnyView {
     let item = |GroupApplication { id, name, level }| {
         let title = view! { <ApplicationLink id name /> }.into_any();

@@ -6,7 +6,7 @@ use super::details::Members;
 use super::{delete, details, edit, list, members};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{ConsolePage, GroupPicker};
-use crate::admin::console::samples::summary;
+use crate::admin::console::samples::{link, summary};
 use crate::admin::{AccountPage, AccountState, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use crate::ui::prelude::*;
 use crate::ui::samples::Samples;
@@ -21,6 +21,13 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         let members = || Members { search: String::new(), is_first_page: true, people: people() };
         add(name, Page::AdminGroup, role, &|frame| details::view(frame, staff(), members()));
     }
+    add("group-mapped", Page::AdminGroup, Administrator, &|frame| {
+        let mut details = staff();
+        details.group.directory_dn = Some("cn=staff,ou=groups,dc=example,dc=org".into());
+        let mut people = people();
+        people.items[0].directory = Some(link());
+        details::view(frame, details, Members { search: String::new(), is_first_page: true, people })
+    });
     add("group-new", Page::AdminNewGroup, Administrator, &edit::new_view);
     for (name, is_in_file) in [("group-edit", false), ("group-edit-in-file", true)] {
         let details = || GroupDetails { is_in_file, ..staff() };
@@ -51,6 +58,7 @@ fn staff() -> GroupDetails {
             description: Some("All employees".into()),
             members: 52,
             applications: vec!["Payroll".into(), "Wiki".into()],
+            directory_dn: None,
         },
         applications: vec![application("Payroll", None), application("Wiki", Some(2))],
         is_in_file: false,
@@ -59,7 +67,14 @@ fn staff() -> GroupDetails {
 
 fn team(number: usize) -> GroupView {
     let name = format!("team-{number}");
-    GroupView { id: name.clone(), name, description: None, members: number, applications: Vec::new() }
+    GroupView {
+        id: name.clone(),
+        name,
+        description: None,
+        members: number,
+        applications: Vec::new(),
+        directory_dn: None,
+    }
 }
 
 fn people() -> AccountPage {

@@ -73,7 +73,7 @@ fn no_match() -> AnyView {
 }
 
 fn people(frame: &Frame, query: &ListQuery, list: &PeopleList, selects_all: bool) -> AnyView {
-    let actions = selection::actions(frame);
+    let actions = selection::actions(frame, &list.people);
     let selected = match (selects_all, list.people.len() == list.total) {
         (false, _) => Preselection::Nobody,
         (true, true) => Preselection::Page,
@@ -143,6 +143,9 @@ fn cells(person: &ListedPerson, now: Timestamp) -> Vec<AnyView> {
 
 fn invitation(person: &ListedPerson, now: Timestamp) -> AnyView {
     let status = |tone, icon, text: String| view! { <Status tone icon text /> }.into_any();
+    if person.account.has_unsent_invitation {
+        return status(Tone::Warning, IconName::Mail, t!("console-people-invitation-not-sent"));
+    }
     let Some(expires_at) = person.invitation_expires_at else {
         return status(Tone::Warning, IconName::Ban, t!("console-people-invitation-revoked"));
     };

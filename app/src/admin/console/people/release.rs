@@ -34,7 +34,7 @@ async fn summarize(form: Release) -> UiResult<ActionSummary> {
 
 pub fn view(frame: Frame) -> AnyView {
     let name = field!(Release.address);
-    let value = frame.entered(Release::PATH, name, "");
+    let value = frame.entered(Release::PATH, name, &query("address").unwrap_or_default());
     let cancel = Page::AdminInvite.path();
     view! {
         <ConsolePage frame title=t!("console-release")>

@@ -55,7 +55,14 @@ fn address(mailbox: &str) -> DisplayAddress {
 
 fn groups() -> Vec<GroupView> {
     let name = "staff".to_owned();
-    vec![GroupView { id: "AgICAgICAgICAgICAgICAg".into(), name, description: None, members: 2, applications: vec![] }]
+    vec![GroupView {
+        id: "AgICAgICAgICAgICAgICAg".into(),
+        name,
+        description: None,
+        members: 2,
+        applications: vec![],
+        directory_dn: None,
+    }]
 }
 
 fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
@@ -69,6 +76,8 @@ fn person(number: u8, name: &str, state: AccountState) -> ListedPerson {
         created_at: at().rfc3339(),
         last_used_at: None,
         disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
         role: None,
         factors: Vec::new(),
         sessions: 0,
@@ -138,6 +147,7 @@ fn preview() -> ImportPreview {
         display_name: Some("Bruno Keller".to_owned()),
         user_name: "bruno".to_owned(),
         groups: vec!["sales".parse().expect("a group")],
+        sent: true,
         created_groups: Vec::new(),
         until: at().rfc3339(),
         expired: false,

@@ -3,9 +3,9 @@
 
 use super::bulk_texts;
 use super::list_query::ListQuery;
-use crate::admin::BulkAction;
 use crate::admin::console::Frame;
 use crate::admin::console::components::{Hidden, Menu};
+use crate::admin::{BulkAction, ListedPerson};
 use crate::i18n::{self, SLOT};
 use crate::ui::prelude::*;
 
@@ -22,9 +22,11 @@ pub enum Preselection {
     AllPages,
 }
 
-/// Returns the actions that the operator may use.
-pub fn actions(frame: &Frame) -> Vec<BulkAction> {
-    BulkAction::ALL.into_iter().filter(|action| frame.has(action.permission())).collect()
+/// Returns the actions that the operator may use on a list that shows these people.
+pub fn actions(frame: &Frame, people: &[ListedPerson]) -> Vec<BulkAction> {
+    let has_joiners = people.iter().any(|it| it.account.directory.is_some() || it.account.has_unsent_invitation);
+    let is_useful = |action: &BulkAction| *action != BulkAction::SendInvitation || has_joiners;
+    BulkAction::ALL.into_iter().filter(|action| frame.has(action.permission())).filter(is_useful).collect()
 }
 
 pub fn checkbox(id: &str, name: &str, selected: Preselection) -> AnyView {

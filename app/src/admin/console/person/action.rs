@@ -7,7 +7,7 @@ use crate::admin::console::components::{NavLink, url};
 use crate::admin::console::{authorize, done, require_to_change};
 use crate::admin::operation::parse;
 use crate::admin::reminders::Reminder;
-use crate::admin::{AccountState, AccountView, AdminService, Reason, Result, SignInMethod};
+use crate::admin::{AccountState, AccountView, AdminService, DisabledBy, Reason, Result, SignInMethod};
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
@@ -20,6 +20,7 @@ pub enum PersonAction {
     Unblock,
     RemindOfFactor,
     RemindOfPasskey,
+    SendInvitation,
     ResendInvitation,
     InviteAgain,
     RevokeInvitation,
@@ -32,14 +33,18 @@ pub enum PersonAction {
     RevokeRole,
     Disable,
     Enable,
+    /// Its item is the address that the directory proposes.
+    ConfirmAddress,
+    Unlink,
     Delete,
 }
 
 impl PersonAction {
-    const ALL: [Self; 14] = [
+    const ALL: [Self; 17] = [
         Self::Unblock,
         Self::RemindOfFactor,
         Self::RemindOfPasskey,
+        Self::SendInvitation,
         Self::ResendInvitation,
         Self::InviteAgain,
         Self::RevokeInvitation,
@@ -50,6 +55,8 @@ impl PersonAction {
         Self::RevokeRole,
         Self::Disable,
         Self::Enable,
+        Self::ConfirmAddress,
+        Self::Unlink,
         Self::Delete,
     ];
 
@@ -58,6 +65,7 @@ impl PersonAction {
             Self::Unblock => "unblock",
             Self::RemindOfFactor => "remind",
             Self::RemindOfPasskey => "remind-passkey",
+            Self::SendInvitation => "send-invitation",
             Self::ResendInvitation => "resend-invitation",
             Self::InviteAgain => "invite-again",
             Self::RevokeInvitation => "revoke-invitation",
@@ -68,6 +76,8 @@ impl PersonAction {
             Self::RevokeRole => "revoke-role",
             Self::Disable => "disable",
             Self::Enable => "enable",
+            Self::ConfirmAddress => "confirm-address",
+            Self::Unlink => "unlink",
             Self::Delete => "delete",
         }
     }
@@ -79,20 +89,26 @@ impl PersonAction {
     pub const fn permission(self) -> Permission {
         match self {
             Self::RevokeRole => ManageRoles,
-            Self::Delete => ManageAccounts,
+            Self::ConfirmAddress | Self::Unlink | Self::Delete => ManageAccounts,
             _ => SupportAccounts,
         }
     }
 
     pub const fn is_destructive(self) -> bool {
-        use PersonAction::{Enable, InviteAgain, RemindOfFactor, RemindOfPasskey, ResendInvitation, Unblock};
-        !matches!(self, Unblock | RemindOfFactor | RemindOfPasskey | ResendInvitation | InviteAgain | Enable)
+        use PersonAction::{
+            Enable, InviteAgain, RemindOfFactor, RemindOfPasskey, ResendInvitation, SendInvitation, Unblock,
+        };
+        !matches!(
+            self,
+            Unblock | RemindOfFactor | RemindOfPasskey | SendInvitation | ResendInvitation | InviteAgain | Enable
+        )
     }
 
     pub fn label(self) -> String {
         match self {
             Self::Unblock => t!("console-person-unlock"),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind"),
+            Self::SendInvitation => t!("console-person-send"),
             Self::ResendInvitation => t!("console-person-resend"),
             Self::InviteAgain => t!("console-person-invite-again"),
             Self::RevokeInvitation => t!("console-person-revoke-invitation"),
@@ -103,6 +119,8 @@ impl PersonAction {
             Self::RevokeRole => t!("console-person-revoke-role"),
             Self::Disable => t!("console-person-disable"),
             Self::Enable => t!("console-person-enable"),
+            Self::ConfirmAddress => t!("console-person-set-address"),
+            Self::Unlink => t!("console-person-unlink"),
             Self::Delete => t!("console-person-delete"),
         }
     }
@@ -113,7 +131,7 @@ impl PersonAction {
         let account = &person.account;
         let best_method = person.sign_in.methods.first();
         let is_revoked = context.has_reason(|reason| *reason == Reason::InvitationRevoked);
-        let is_invited = account.state == AccountState::Invited;
+        let was_invited = account.state == AccountState::Invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
         let applies = match self {
             Self::Unblock => context.has_reason(|reason| {
@@ -121,16 +139,19 @@ impl PersonAction {
             }),
             Self::RemindOfFactor => best_method == Some(&SignInMethod::EmailCode),
             Self::RemindOfPasskey => best_method == Some(&SignInMethod::SecondFactor) && !context.has_key(),
-            Self::ResendInvitation => is_invited && !is_revoked,
+            Self::SendInvitation => account.has_unsent_invitation,
+            Self::ResendInvitation => was_invited && !is_revoked,
             Self::InviteAgain => is_revoked && may_replace_invitation,
-            Self::RevokeInvitation => is_invited && !is_revoked && may_replace_invitation,
+            Self::RevokeInvitation => was_invited && !is_revoked && may_replace_invitation,
             Self::RemoveFactor | Self::ResetFactors => !person.is_operator && !account.factors.is_empty(),
             Self::SignOutDevice => !person.devices.is_empty(),
             // Trusted browsers and pending sign-ins are not listed.
             Self::EndSessions => account.state == AccountState::Active,
             Self::RevokeRole => account.role.is_some(),
-            Self::Disable => account.state != AccountState::Disabled,
-            Self::Enable => account.state == AccountState::Disabled,
+            Self::Disable => !context.is_disabled_by(DisabledBy::Operator),
+            Self::Enable => context.is_disabled_by(DisabledBy::Operator),
+            Self::ConfirmAddress => context.proposed_address().is_some(),
+            Self::Unlink => context.link().is_some(),
             Self::Delete => true,
         };
         applies && context.may(self.permission())
@@ -167,7 +188,7 @@ impl PersonAction {
             Self::Unblock => admin.unblock(&id).await,
             Self::RemindOfFactor => admin.remind(&id, &Reminder::SECOND_FACTOR).await,
             Self::RemindOfPasskey => admin.remind(&id, &Reminder::PASSKEY).await,
-            Self::ResendInvitation => admin.resend_invitation(&address()?).await.map(drop),
+            Self::SendInvitation | Self::ResendInvitation => admin.resend_invitation(&address()?).await.map(drop),
             Self::InviteAgain => admin.invite_again(&id).await.map(drop),
             Self::RevokeInvitation => admin.revoke_invitation(&address()?).await,
             Self::RemoveFactor => admin.remove_factor(&id, parse(item, "factor")?).await,
@@ -177,6 +198,8 @@ impl PersonAction {
             Self::RevokeRole => admin.revoke_role(&id).await,
             Self::Disable => admin.disable(&id).await,
             Self::Enable => admin.enable(&id).await,
+            Self::ConfirmAddress => admin.set_address(&id, &parse(item, "address")?).await,
+            Self::Unlink => admin.unlink_from_directory(&id).await,
             Self::Delete => admin.delete_account(&id).await,
         }
     }
@@ -189,6 +212,7 @@ impl PersonAction {
         match self {
             Self::Unblock => t!("console-person-unlock", "done", name = name),
             Self::RemindOfFactor | Self::RemindOfPasskey => t!("console-person-remind", "done", address = address),
+            Self::SendInvitation => t!("console-person-send", "done", address = address),
             Self::ResendInvitation | Self::InviteAgain => t!("console-person-resend", "done", address = address),
             Self::RevokeInvitation => t!("console-person-revoke-invitation", "done", name = name),
             Self::RemoveFactor => t!("console-person-remove-factor", "done", name = name, method = method),
@@ -197,7 +221,12 @@ impl PersonAction {
             Self::EndSessions => t!("console-person-end-sessions", "done", name = name),
             Self::RevokeRole => t!("console-person-revoke-role", "done", name = name),
             Self::Disable => t!("console-person-disable", "done", name = name),
+            Self::Enable if account.disabled_by.contains(&DisabledBy::Directory) => {
+                t!("console-person-enable", "done-still-disabled", name = name)
+            }
             Self::Enable => t!("console-person-enable", "done", name = name),
+            Self::ConfirmAddress => t!("console-person-set-address", "done", name = name, address = item),
+            Self::Unlink => t!("console-person-unlink", "done", name = name),
             Self::Delete => t!("console-person-delete", "done", name = name),
         }
     }
@@ -229,6 +258,7 @@ async fn summarize_change(form: ChangePerson) -> UiResult<ActionSummary> {
     let summary = match action {
         PersonAction::RemoveFactor => summary.detail(t!("step-up-factor"), item()?),
         PersonAction::SignOutDevice => summary.detail(t!("step-up-device"), item()?),
+        PersonAction::ConfirmAddress => summary.detail(t!("console-person-set-address", "label"), form.item.text()),
         PersonAction::EndSessions => {
             let tokens: Vec<_> = account.admin_tokens.iter().map(|token| token.name.as_str()).collect();
             summary.detail(t!("console-person-end-sessions", "tokens"), tokens.join(", "))

@@ -2,10 +2,12 @@
 
 use super::action::{ChangePerson, PersonAction};
 use super::context::{PersonContext, Subpage, factor_name, is_key, is_recovery_codes};
+use super::directory::with_punycode;
 use crate::account::device_heading;
-use crate::admin::console::components::{Banner, Bullets, Confirmation, names_in_sentence};
+use crate::admin::console::components::{Banner, Bullets, Confirmation, Panel, names_in_sentence};
 use crate::admin::console::{Frame, load};
-use crate::admin::{AccountState, AdminRefusal, AdminService, FactorView, Result};
+use crate::admin::{AccountState, AdminRefusal, AdminService, DisabledBy, FactorView, Result};
+use crate::directory::LinkStatus;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonConfirm;
@@ -36,6 +38,9 @@ struct Question {
 
 /// Returns `None` if there is nothing to ask, for example because the factor is gone already.
 pub fn view(context: &PersonContext, action: PersonAction, item: &str) -> Option<Subpage> {
+    if action == PersonAction::Delete && context.link().is_some_and(|link| link.status == LinkStatus::Enabled) {
+        return Some(deletion_obstacle(context));
+    }
     let Question { title, warning, consequences } =
         question(context, action, item).filter(|_| action.is_offered(context))?;
     let warning = warning.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
@@ -50,6 +55,19 @@ pub fn view(context: &PersonContext, action: PersonAction, item: &str) -> Option
     Some(context.subpage(title, content.into_any()))
 }
 
+fn deletion_obstacle(context: &PersonContext) -> Subpage {
+    let disable = PersonAction::Disable.link(context);
+    let disable = disable.map(|link| view! { <ButtonLink label=link.label href=link.href kind=Kind::Danger /> });
+    let href = context.back();
+    let content = view! {
+        <Panel is_narrow=true is_padded=true>
+            <Banner tone=Tone::Warning>{AdminRefusal::StillInDirectory.message()}</Banner>
+            <div class="actions">{disable}<ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /></div>
+        </Panel>
+    };
+    context.subpage(t!("console-person-delete", "impossible", name = context.name()), content.into_any())
+}
+
 fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option<Question> {
     let name = context.name();
     let account = context.account();
@@ -59,6 +77,8 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
     let issued = account.role.map(|_| t!("console-person-loses-issued"));
     let (title, warning, consequences) = match action {
         PersonAction::RemoveFactor => return Some(factor_removal(context, context.factor(item)?)),
+        PersonAction::ConfirmAddress => return address_confirmation(context, item),
+        PersonAction::Unlink => return Some(unlinking(context)),
         PersonAction::ResetFactors => (
             t!("console-person-reset-factors", "question", name = name),
             Some(t!("console-person-locked-out", name = name)),
@@ -97,7 +117,8 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         PersonAction::Disable => {
             let access = match account.state {
                 AccountState::Invited => t!("console-person-disable", "invited"),
-                _ => t!("console-person-disable", "text"),
+                AccountState::Disabled => t!("console-person-disable", "directory"),
+                AccountState::Active => t!("console-person-disable", "text"),
             };
             let kept = Some(t!("console-person-disable", "kept"));
             let consequences = vec![Some(access), lost_applications(context), tokens, issued, kept];
@@ -105,6 +126,7 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         }
         PersonAction::Enable => {
             let text = match account.last_used_at {
+                _ if context.is_disabled_by(DisabledBy::Directory) => t!("console-person-enable", "directory"),
                 Some(_) => t!("console-person-enable", "text"),
                 None => t!("console-person-enable", "invited"),
             };
@@ -118,10 +140,46 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         PersonAction::Unblock
         | PersonAction::RemindOfFactor
         | PersonAction::RemindOfPasskey
+        | PersonAction::SendInvitation
         | PersonAction::ResendInvitation
         | PersonAction::InviteAgain => return None,
     };
     Some(Question { title, warning, consequences })
+}
+
+/// Returns `None` unless `address`, which the form posts, is the one that the directory proposes.
+fn address_confirmation(context: &PersonContext, address: &str) -> Option<Question> {
+    let proposed = with_punycode(context.proposed_address().filter(|proposed| proposed.address == address)?);
+    let name = context.name();
+    let access = if context.person.requires_second_factor {
+        t!("console-person-proposal", "second-factor")
+    } else {
+        t!("console-person-proposal", "no-second-factor", name = name)
+    };
+    let effect = match context.account().state {
+        AccountState::Invited => t!("console-person-set-address", "invited"),
+        _ => t!("console-person-set-address", "hint", name = name),
+    };
+    let new_address = t!("console-person-proposal", "new-address", address = proposed);
+    Some(Question {
+        title: t!("console-person-proposal", "question", name = name),
+        warning: Some(t!("console-person-proposal", "warning")),
+        consequences: vec![Some(new_address), Some(access), Some(effect)],
+    })
+}
+
+fn unlinking(context: &PersonContext) -> Question {
+    let is_disabled = context.is_disabled_by(DisabledBy::Directory);
+    let has_entry = context.link().is_some_and(|link| link.status != LinkStatus::Missing);
+    Question {
+        title: t!("console-person-unlink", "question", name = context.name()),
+        warning: (!is_disabled).then(|| t!("console-person-unlink", "warning")),
+        consequences: vec![
+            Some(t!("console-person-unlink", "text")),
+            is_disabled.then(|| t!("console-person-unlink", "disabled")),
+            has_entry.then(|| t!("console-person-unlink", "entry")),
+        ],
+    }
 }
 
 fn factor_removal(context: &PersonContext, factor: &FactorView) -> Question {
@@ -160,9 +218,8 @@ fn lost_applications(context: &PersonContext) -> Option<String> {
 }
 
 fn lost_groups(context: &PersonContext) -> Option<String> {
-    let groups = &context.account().groups;
-    (!groups.is_empty())
-        .then(|| t!("console-person-loses-groups", names = list(groups.iter().map(ToString::to_string))))
+    let groups: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    (!groups.is_empty()).then(|| t!("console-person-loses-groups", names = list(groups)))
 }
 
 fn list(names: impl IntoIterator<Item = String>) -> String {

@@ -3,13 +3,14 @@
 use std::sync::Arc;
 
 use postern_core::factor::{recovery_codes, security_key};
-use postern_core::model::Permission;
+use postern_core::model::{DisplayAddress, Permission};
 
 use crate::admin::console::components::{ConsolePage, NavLink, SCRIPTS, person_url, url};
 use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, require_to_change};
 use crate::admin::person::Person;
 use crate::admin::status_api::Process;
-use crate::admin::{AccountView, AdminRefusal, AdminService, FactorView, Reason, Result};
+use crate::admin::{AccountView, AdminRefusal, AdminService, DisabledBy, FactorView, Reason, Result};
+use crate::directory::LinkView;
 use crate::ui::prelude::*;
 
 pub struct PersonContext {
@@ -43,6 +44,19 @@ impl PersonContext {
     /// Returns whether the operator may use a permission on this person.
     pub fn may(&self, permission: Permission) -> bool {
         self.frame.may_change(self.account().role.is_some(), permission)
+    }
+
+    /// Returns the entry of the directory that the person follows.
+    pub const fn link(&self) -> Option<&LinkView> {
+        self.account().directory.as_ref()
+    }
+
+    pub fn proposed_address(&self) -> Option<&DisplayAddress> {
+        self.link()?.proposed_address.as_ref()
+    }
+
+    pub fn is_disabled_by(&self, who: DisabledBy) -> bool {
+        self.account().disabled_by.contains(&who)
     }
 
     pub fn has_reason(&self, is_match: impl Fn(&Reason) -> bool) -> bool {

@@ -3,10 +3,10 @@
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 
 use super::context::{PersonContext, Subpage, changed, summarize};
-use crate::admin::console::components::FormPanel;
+use crate::admin::console::components::{FormPanel, Panel};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
-use crate::admin::{AccountState, AdminService, Result};
+use crate::admin::{AccountState, AdminRefusal, AdminService, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonDetails;
@@ -27,7 +27,20 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 
 pub fn view(context: &PersonContext) -> Subpage {
     let address = context.may(ManageAccounts).then(|| address_form(context));
-    context.subpage(t!("console-person-edit"), (name_form(context), address).into_any())
+    let is_synced = context.link().is_some_and(|link| link.sets_name);
+    let name = if is_synced { synced_name(context) } else { name_form(context) };
+    context.subpage(t!("console-person-edit"), (name, address).into_any())
+}
+
+fn synced_name(context: &PersonContext) -> AnyView {
+    let name = context.name().to_owned();
+    view! {
+        <Panel is_narrow=true is_padded=true>
+            <Facts><Fact name=t!("console-name")><bdi>{name}</bdi></Fact></Facts>
+            <p class="hint">{AdminRefusal::NameFromDirectory.message()}</p>
+        </Panel>
+    }
+    .into_any()
 }
 
 fn name_form(context: &PersonContext) -> AnyView {

@@ -26,14 +26,19 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 }
 
 pub fn view(context: &PersonContext, groups: Vec<GroupView>) -> Subpage {
-    let chosen: Vec<_> = context.account().groups.iter().map(ToString::to_string).collect();
+    let chosen: Vec<_> = context.account().operator_groups().map(ToString::to_string).collect();
+    let fixed: Vec<_> = context.link().into_iter().flat_map(|link| &link.groups).map(ToString::to_string).collect();
     let mut hidden = context.id_field();
     hidden.extend(chosen.iter().map(|name| (field!(SetGroups.shown), name.clone())));
     let cancel = context.back();
-    let hint = t!("console-person-set-groups", "hint");
+    let hint = if fixed.is_empty() {
+        t!("console-person-set-groups", "hint")
+    } else {
+        t!("console-person-set-groups", "directory-hint")
+    };
     let content = view! {
         <FormPanel action=SetGroups::PATH hidden label=t!("console-save") cancel>
-            <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen />
+            <GroupPicker name=field!(SetGroups.group) legend=t!("console-groups") hint groups chosen fixed />
         </FormPanel>
     };
     context.subpage(t!("console-person-set-groups"), content.into_any())

@@ -3,7 +3,7 @@
 //! | file | contents |
 //! |---|---|
 //! | `context` | the person as all of these pages get them, and who may change them |
-//! | `page`, `status`, `methods`, `applications`, `devices`, `activity` | the page and its tabs |
+//! | `page`, `status`, `methods`, `applications`, `devices`, `activity`, `directory` | the page and its tabs |
 //! | `action`, `confirm`, `recovery` | the changes that take no input, and the pages that ask first |
 //! | `details`, `groups`, `role`, `key` | the changes that do |
 
@@ -14,6 +14,7 @@ mod confirm;
 mod context;
 mod details;
 mod devices;
+mod directory;
 mod groups;
 mod key;
 mod methods;

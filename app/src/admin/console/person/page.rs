@@ -5,10 +5,10 @@ use postern_core::model::Permission::{ManageAccounts, ManageRoles, SupportAccoun
 use super::action::PersonAction;
 use super::applications::{self, CheckedUrl};
 use super::context::PersonContext;
-use super::{activity, devices, key, methods, recovery, role, status};
+use super::{activity, devices, directory, key, methods, recovery, role, status};
 use crate::admin::console::components::{
-    AccountStateBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever, group_url,
-    in_one_line, section_link,
+    AccountStateBadge, Chips, Columns, ConsolePage, EmptyLine, Menu, NavLink, SCRIPTS, Section, TimeOrNever,
+    directory_badge, group_url, in_one_line, section_link,
 };
 use crate::admin::console::email::last_email_section;
 use crate::admin::console::{Frame, load};
@@ -68,7 +68,8 @@ pub fn view(context: &PersonContext, tab: Tab, catalog: &FactorCatalog) -> AnyVi
         Tab::Devices => devices::tab(context),
         Tab::Activity => activity::tab(context, catalog),
     };
-    let badge = view! { <AccountStateBadge state=account.state /> }.into_any();
+    let origin = context.link().map(|_| (" ", directory_badge()));
+    let badge = view! { <AccountStateBadge state=account.state />{origin} }.into_any();
     let title = context.name().to_owned();
     let is_invited = account.state == AccountState::Invited;
     let emblem = view! { <div class:invited=is_invited><Avatar name=title.clone() /></div> }.into_any();
@@ -93,12 +94,15 @@ fn actions(context: &PersonContext) -> AnyView {
     let recovery = NavLink::new(t!("console-person-recovery"), context.url(Page::AdminPersonRecovery));
     let primary = recovery::is_offered(context)
         .then(|| button(recovery, Kind::Filled))
+        .or_else(|| PersonAction::SendInvitation.button(context, Kind::Filled))
         .or_else(|| PersonAction::ResendInvitation.button(context, Kind::Filled))
         .or_else(|| PersonAction::InviteAgain.button(context, Kind::Filled))
         .or_else(|| PersonAction::Enable.link(context).map(|link| button(link, Kind::Filled)));
     let revoke = PersonAction::RevokeInvitation.link(context);
     let mut disable = PersonAction::Disable.link(context);
-    let secondary = revoke.or_else(|| disable.take()).map(|link| button(link, Kind::Danger));
+    // Disabling what the directory has disabled already is rare, and stays in the menu.
+    let is_enabled = context.account().state != AccountState::Disabled;
+    let secondary = revoke.or_else(|| disable.take_if(|_| is_enabled)).map(|link| button(link, Kind::Danger));
     let more = [
         context.may(ManageRoles).then(|| NavLink::new(role::role_label(context), context.url(Page::AdminPersonRole))),
         PersonAction::RevokeRole.link(context),
@@ -106,6 +110,7 @@ fn actions(context: &PersonContext) -> AnyView {
             .then(|| NavLink::new(t!("console-person-approve-key"), context.url(Page::AdminPersonKey))),
         PersonAction::ResetFactors.link(context),
         disable,
+        PersonAction::Unlink.link(context),
         PersonAction::Delete.link(context),
     ];
     let links: Vec<_> = more.into_iter().flatten().collect();
@@ -116,10 +121,14 @@ fn actions(context: &PersonContext) -> AnyView {
 fn overview(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {
     let account = context.account();
     let last_email = last_email_section(&context.frame, &account.id, account.last_email.as_ref());
-    let side = vec![details(context), groups(context), last_email, activity::section(context, catalog)].into_any();
-    let mut main = vec![status::banner(context), methods::panel(context), applications::panel(context)];
+    let mut side = vec![details(context)];
+    side.extend(directory::section(context));
+    side.extend([groups(context), last_email, activity::section(context, catalog)]);
+    let mut main = vec![status::banner(context)];
+    main.extend(directory::proposal_banner(context));
+    main.extend([methods::panel(context), applications::panel(context)]);
     main.extend((account.state == AccountState::Active).then(|| devices::panel(context)));
-    view! { <Columns side>{main}</Columns> }.into_any()
+    view! { <Columns side=side.into_any()>{main}</Columns> }.into_any()
 }
 
 fn details(context: &PersonContext) -> AnyView {
@@ -157,5 +166,10 @@ fn groups(context: &PersonContext) -> AnyView {
     } else {
         view! { <div class="filters"><Chips choices /></div> }.into_any()
     };
-    view! { <Section title actions=change.into_any()>{content}</Section> }.into_any()
+    let synced = context.link().filter(|link| !link.groups.is_empty()).map(|link| {
+        let names: Vec<_> = link.groups.iter().map(ToString::to_string).collect();
+        let text = t!("console-person-directory", "groups", names = names.join(", "));
+        view! { <p class="hint">{text}</p> }
+    });
+    view! { <Section title actions=change.into_any()>{content}{synced}</Section> }.into_any()
 }

@@ -9,13 +9,19 @@ use super::context::PersonContext;
 use super::page::{self, Tab};
 use super::{confirm, details, groups, key, recovery, role};
 use crate::admin::console::Frame;
+use crate::admin::console::samples::link;
 use crate::admin::diagnosis::Findings;
 use crate::admin::person::Person;
-use crate::admin::{AccountState, AccountView, AdminTokenView, FactorView, GroupView, Reason, SignInMethod};
+use crate::admin::{
+    AccountState, AccountView, AdminTokenView, DisabledBy, FactorView, GroupView, Reason, SignInMethod,
+};
 use crate::applications::{AccessVerdict, ApplicationAccess};
+use crate::directory::{LinkStatus, LinkView};
 use crate::oidc::Device;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+
+const PROPOSED: &str = "bruno.keller@example.org";
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let catalog = crate::factors::built_in(1);
@@ -30,6 +36,22 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("-read-only", Page::AdminPerson, Role::Auditor, bruno, &overview);
     add("-locked", Page::AdminPerson, Role::Administrator, locked_operator, &overview);
     add("-invited", Page::AdminPerson, Role::Administrator, invited, &overview);
+    add("-synced", Page::AdminPerson, Role::Administrator, synced, &overview);
+    add("-joiner", Page::AdminPerson, Role::Administrator, joiner, &overview);
+    add("-leaver", Page::AdminPerson, Role::Administrator, leaver, &overview);
+    add("-synced-details", Page::AdminPersonDetails, Role::Administrator, synced, &|it| details::view(it).view);
+    add("-synced-groups", Page::AdminPersonGroups, Role::Administrator, synced, &|it| {
+        groups::view(it, bruno().groups).view
+    });
+    for (name, action, item) in [
+        ("-synced-address", PersonAction::ConfirmAddress, PROPOSED),
+        ("-synced-unlink", PersonAction::Unlink, ""),
+        ("-synced-delete", PersonAction::Delete, ""),
+    ] {
+        add(name, Page::AdminPersonConfirm, Role::Administrator, synced, &|it| {
+            confirm::view(it, action, item).expect(name).view
+        });
+    }
     add("-applications", Page::AdminPerson, Role::HelpDesk, bruno, &|context| {
         let checked = CheckedUrl { url: "shop.example.org".into(), verdict: Some(AccessVerdict::NoRule) };
         page::view(context, Tab::Applications(checked), &catalog)
@@ -83,6 +105,9 @@ fn account() -> AccountView {
         created_at: at().rfc3339(),
         last_used_at: Some(at().rfc3339()),
         disabled_at: None,
+        disabled_by: Vec::new(),
+        directory: None,
+        has_unsent_invitation: false,
         role: None,
         groups: vec!["staff".parse().expect("a group")],
         factors: vec![factor("app", totp::KIND.as_str(), "Authenticator app"), codes],
@@ -119,6 +144,7 @@ fn bruno() -> Person {
         name: "staff".into(),
         description: None,
         members: 34,
+        directory_dn: None,
         applications: Vec::new(),
     };
     Person {
@@ -149,6 +175,34 @@ fn bruno() -> Person {
         requires_second_factor: true,
         is_operator: false,
     }
+}
+
+fn synced() -> Person {
+    let mut person = bruno();
+    let proposed: EmailAddress = PROPOSED.parse().expect("an address");
+    person.account.directory = Some(LinkView { proposed_address: Some((&proposed).into()), ..link() });
+    person
+}
+
+fn joiner() -> Person {
+    let mut person = invited();
+    person.account.directory = Some(link());
+    person.account.has_unsent_invitation = true;
+    person.sign_in.reasons = vec![Reason::InvitationNotSent];
+    person.inviter = None;
+    person
+}
+
+fn leaver() -> Person {
+    let mut person = bruno();
+    person.account.directory = Some(LinkView { status: LinkStatus::Missing, ..link() });
+    person.account.state = AccountState::Disabled;
+    person.account.disabled_at = Some(at().rfc3339());
+    person.account.disabled_by = vec![DisabledBy::Directory];
+    person.sign_in = Findings { methods: Vec::new(), reasons: vec![Reason::DisabledByDirectory] };
+    person.applications.clear();
+    person.devices.clear();
+    person
 }
 
 fn locked_operator() -> Person {

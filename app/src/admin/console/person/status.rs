@@ -8,7 +8,8 @@ use super::action::PersonAction;
 use super::context::{PersonContext, factor_name};
 use super::key::offers_approval;
 use crate::admin::console::components::{Banner, Bullets, quiet_link};
-use crate::admin::{Reason, SignInMethod};
+use crate::admin::{DisabledBy, Reason, SignInMethod};
+use crate::directory::LinkStatus;
 use crate::i18n::time;
 use crate::ui::prelude::*;
 
@@ -105,11 +106,17 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         factors.map(factor_name).collect::<Vec<_>>().join(", ")
     };
     match reason {
+        Reason::Disabled if context.is_disabled_by(DisabledBy::Directory) => t!("console-reason-disabled", "operator"),
         Reason::Disabled => t!("console-reason-disabled"),
+        Reason::DisabledByDirectory if context.link().is_some_and(|link| link.status == LinkStatus::Missing) => {
+            t!("console-reason-disabled", "entry-missing")
+        }
+        Reason::DisabledByDirectory => t!("console-reason-disabled", "entry-disabled"),
         Reason::NoAccount | Reason::SignUpClosed | Reason::AddressReserved | Reason::MailboxDisabled => {
             t!("admin-refusal-no-account")
         }
         Reason::Invited { until } => t!("console-reason-invited", time = at(until)),
+        Reason::InvitationNotSent => t!("console-reason-invitation-not-sent"),
         Reason::InvitationExpired => t!("console-reason-invitation-expired"),
         Reason::InvitationRevoked => t!("console-reason-invitation-revoked"),
         Reason::FactorWaits { factor, until } => t!("console-reason-waits", method = names(factor), time = at(until)),

@@ -95,6 +95,7 @@ fn candidates() -> Candidates {
         description: None,
         members,
         applications: Vec::new(),
+        directory_dn: None,
     };
     Candidates { groups: [("it", 3), ("staff", 34)].map(group).into(), ..Candidates::default() }
 }
@@ -115,6 +116,8 @@ fn bruno() -> AccountSummary {
         created_at: at().rfc3339(),
         last_used_at: Some(at().rfc3339()),
         disabled_at: None,
+        directory: None,
+        has_unsent_invitation: false,
         role: None,
         factors: vec!["totp".into()],
         sessions: 1,
