@@ -4,6 +4,7 @@ mod accounts;
 mod applications;
 mod architecture;
 mod clients;
+mod directory;
 mod harness;
 mod i18n;
 mod operator;

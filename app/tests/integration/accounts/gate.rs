@@ -46,7 +46,7 @@ fn target(url: &str) -> Target {
 }
 
 /// Issues a forward auth cookie for the URL and returns its value.
-async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
+pub async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
     let state = session.app.portal.users.load_session_state(&session.context).await.done();
     match gate.issue_pass(&target(url), &Method::get(), &state, Network::LOCAL).await {
         Ok(pass) => pass.expect("it is not public").value,
@@ -54,7 +54,7 @@ async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
     }
 }
 
-async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
+pub async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
     let target = target(url);
     let method = Method::get();
     gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await

@@ -2,6 +2,7 @@
 
 mod answer;
 mod concurrency;
+mod directory;
 mod healthy_process;
 mod interleaved;
 mod pages;
@@ -28,6 +29,7 @@ use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy}
 
 pub use answer::ResultExt;
 pub use concurrency::{after, concurrently};
+pub use directory::FakeDirectory;
 pub use interleaved::Interleaved;
 pub use pages::{CookieJar, Page, Pages};
 pub use phone::Phone;

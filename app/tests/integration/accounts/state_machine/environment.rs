@@ -58,6 +58,21 @@ impl Model {
         Box::pin(self.act(Actor::Owner, Action::SignInWithPasskey, index)).await
     }
 
+    /// Expects all access to have ended, and lets both actors try to get in.
+    pub async fn expect_disabled(&mut self, index: Index) {
+        self.revoke_access();
+        self.expect_logouts_everywhere();
+        self.check_grants().await;
+        let sessions = self.sessions.len();
+        for actor in [Actor::Owner, Actor::Attacker] {
+            for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
+                Box::pin(self.act(actor, action, index)).await;
+                self.next_step().await;
+            }
+        }
+        assert_eq!(self.sessions.len(), sessions, "G6: somebody signed in to a disabled account");
+    }
+
     /// Gives the attacker the owner's cookies, once her last proof is too old for a change.
     fn steal_cookies(&mut self) {
         self.app.advance(STEP_UP_WINDOW + MINUTE);
@@ -115,17 +130,7 @@ impl Model {
             }
             Event::OperatorDisables => {
                 portal.admin.disable(&address).await.done();
-                self.revoke_access();
-                self.expect_logouts_everywhere();
-                self.check_grants().await;
-                let sessions = self.sessions.len();
-                for actor in [Actor::Owner, Actor::Attacker] {
-                    for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
-                        Box::pin(self.act(actor, action, index)).await;
-                        self.next_step().await;
-                    }
-                }
-                assert_eq!(self.sessions.len(), sessions, "G6: somebody signed in to a disabled account");
+                self.expect_disabled(index).await;
                 portal.admin.enable(&address).await.done();
             }
             Event::OperatorGrantsRole => {
@@ -148,6 +153,7 @@ impl Model {
             Event::Device(event) => Box::pin(self.apply_to_device(event, index)).await?,
             Event::Stored(change) => Box::pin(self.change_stored(change, index)).await,
             Event::Setup(event) => Box::pin(self.apply_to_setup(event)).await?,
+            Event::Directory(event) => Box::pin(self.apply_to_directory(event, index)).await?,
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
                 portal.admin.set_address(&address, &self.mail_address()).await.done();

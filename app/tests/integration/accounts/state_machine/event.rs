@@ -82,6 +82,7 @@ pub enum Event {
     Device(DeviceEvent),
     Stored(StoredChange),
     Setup(SetupEvent),
+    Directory(DirectoryEvent),
     OwnerRecovers,
     BackUp,
     RestoreBackup,
@@ -118,6 +119,19 @@ pub enum SetupEvent {
     /// The owner gets the role while a link is valid, and loses it again.
     AdministratorComesAndGoes,
     LinkExpires,
+}
+
+/// What happens in the directory, and what follows from it.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum DirectoryEvent {
+    Runs,
+    AdministratorConfirms,
+    OperatorUnlinks,
+    /// Disables the owner's entry, lets both actors try to get in, and enables it again.
+    DisablesOwner,
+    AttackerEditsOwnEntry,
+    AttackerEditsOwnersEntry,
+    AttackerRecreatesOwnersEntry,
 }
 
 /// What an attacker with the help desk role tries in the console.
@@ -201,7 +215,7 @@ const ACTIONS: [(Action, u32); 24] = [
     (Action::AddTotp, 3),
     (Action::AddHotp, 3),
     (Action::AddKey, 5),
-    (Action::RenewRecoveryCodes, 1),
+    (Action::RenewRecoveryCodes, 2),
     (Action::Remove, 3),
     (Action::Keep, 5),
     (Action::Approve, 4),
@@ -211,13 +225,13 @@ const ACTIONS: [(Action, u32); 24] = [
     (Action::ChangeAddress, 3),
     (Action::RestoreAddress, 4),
     (Action::Report, 5),
-    (Action::DeleteAccount, 2),
+    (Action::DeleteAccount, 3),
 ];
 
 const SCENARIOS: [Action; 5] =
     [Action::Keep, Action::Approve, Action::RestoreAddress, Action::CreateAdminToken, Action::ChangeInConsole];
 
-const ENVIRONMENT: [(Event, u32); 30] = [
+const ENVIRONMENT: [(Event, u32); 37] = [
     (Event::Wait(Duration::from_mins(11)), 3),
     (Event::Wait(Duration::from_mins(65)), 3),
     (Event::Wait(Duration::from_hours(6 * 24)), 3),
@@ -235,16 +249,23 @@ const ENVIRONMENT: [(Event, u32); 30] = [
     (Event::CodeIsReplayed, 5),
     (Event::Device(DeviceEvent::OwnerSignsOutAfterTimeout), 2),
     (Event::Device(DeviceEvent::OperatorSignsOut), 4),
-    (Event::Device(DeviceEvent::RefreshResponseIsLost), 2),
-    (Event::Device(DeviceEvent::RefreshTokenIsReplayed), 2),
+    (Event::Device(DeviceEvent::RefreshResponseIsLost), 4),
+    (Event::Device(DeviceEvent::RefreshTokenIsReplayed), 4),
     (Event::Stored(StoredChange::Requirement), 3),
     (Event::Stored(StoredChange::Membership), 2),
-    (Event::Stored(StoredChange::RenameGroup), 1),
-    (Event::Stored(StoredChange::RecreateGroup), 1),
+    (Event::Stored(StoredChange::RenameGroup), 2),
+    (Event::Stored(StoredChange::RecreateGroup), 2),
     (Event::Setup(SetupEvent::OperatorIssuesLink), 4),
     (Event::Setup(SetupEvent::OperatorUsesLink), 2),
-    (Event::Setup(SetupEvent::AdministratorComesAndGoes), 1),
-    (Event::Setup(SetupEvent::LinkExpires), 1),
+    (Event::Setup(SetupEvent::AdministratorComesAndGoes), 2),
+    (Event::Setup(SetupEvent::LinkExpires), 2),
+    (Event::Directory(DirectoryEvent::Runs), 2),
+    (Event::Directory(DirectoryEvent::AdministratorConfirms), 2),
+    (Event::Directory(DirectoryEvent::OperatorUnlinks), 2),
+    (Event::Directory(DirectoryEvent::DisablesOwner), 2),
+    (Event::Directory(DirectoryEvent::AttackerEditsOwnEntry), 4),
+    (Event::Directory(DirectoryEvent::AttackerEditsOwnersEntry), 2),
+    (Event::Directory(DirectoryEvent::AttackerRecreatesOwnersEntry), 3),
     (Event::OwnerRecovers, 6),
     (Event::BackUp, 7),
     (Event::RestoreBackup, 6),

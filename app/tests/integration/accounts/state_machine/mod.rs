@@ -1,10 +1,11 @@
-//! Model-based test of security guarantees G1 to G7 in `docs/concepts/security.md`. Owner, attacker, operator and clock
-//! events run in random order. The model tracks only credential ownership and revocation, independently of the policy
-//! under test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
+//! Model-based test of security guarantees G1 to G8 in `docs/concepts/security.md`. Owner, attacker, operator, directory
+//! and clock events run in random order. The model tracks only credential ownership and revocation, independently of the
+//! policy under test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
 
 mod actions;
 mod console;
 mod devices;
+mod directory;
 mod environment;
 mod event;
 mod invariants;
@@ -17,7 +18,8 @@ use std::cell::RefCell;
 
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
-use proptest::test_runner::RngSeed;
+use proptest::strategy::ValueTree as _;
+use proptest::test_runner::{RngSeed, TestRunner};
 
 use self::event::{Action, Actor, Event, Threat};
 use self::model::Model;
@@ -31,7 +33,7 @@ const MIN_SUCCESSES: usize = 3;
 fn check(threat: Threat, cases: u32) -> Vec<Event> {
     let factors = select(vec![vec![Action::AddTotp], vec![Action::AddKey], vec![Action::AddTotp, Action::AddKey]]);
     let events = prop::collection::vec((threat.any_event(), any::<Index>()), 1..=40);
-    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build().expect("a runtime");
     let mut config = ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() };
     // The number of successes depends on the seed. `PROPTEST_RNG_SEED` chooses another.
     if config.rng_seed == RngSeed::Random {
@@ -86,6 +88,18 @@ fn security_guarantees_hold_for_small_random_sample() {
     for threat in [Threat::MailboxOnly, Threat::RelayedCodes, Threat::StaleCookie, Threat::HelpDesk] {
         check(threat, 8);
     }
+}
+
+#[tokio::test]
+async fn security_guarantees_hold_through_each_directory_event() {
+    let directory_events =
+        || Threat::MailboxOnly.required_events().filter(|event| matches!(event, Event::Directory(_)));
+    let mut runner = TestRunner::deterministic();
+    let mut any_index = || any::<Index>().new_tree(&mut runner).expect("an index").current();
+    let events = directory_events().chain([Event::OperatorSetsAddress]).chain(directory_events());
+    let events: Vec<_> = events.map(|event| (event, any_index())).collect();
+    let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 0, &events)).await;
+    assert_eq!(successes.len(), events.len(), "{successes:?}");
 }
 
 #[test]

@@ -12,6 +12,7 @@ use postern_core::testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
 
+use super::directory::Directory;
 use super::event::{Actor, Threat};
 use super::setup_links::SetupLinks;
 use super::stored::Stored;
@@ -132,6 +133,7 @@ pub struct Model {
     pub proofs: Vec<(SessionHandle, FactorId)>,
     pub is_in_group: bool,
     pub stored: Stored,
+    pub directory: Directory,
     pub grants: Vec<Grant>,
     /// The client ids and handles of the back-channel logouts that must have arrived, and of those that have.
     pub expected_logouts: BTreeSet<(String, String)>,
@@ -168,6 +170,7 @@ impl Model {
         Self {
             cookies: Default::default(),
             pages: Pages::new(&app),
+            directory: Directory::connect(&app),
             accomplice_key,
             threat,
             step: 0,

@@ -1,0 +1,202 @@
+//! Entries with the address of an existing account, and who may decide about them.
+
+use postern_app::admin::{AdminRefusal, AdminService, Authorizer, DirectoryRequest, NewAdminToken};
+use postern_app::directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
+use postern_core::model::{Network, Permission, Refusal, Role};
+
+use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
+use crate::accounts::roles::operator;
+use crate::accounts::setup::{BOB, MINUTE, email_account, with_totp};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+
+const CAROL: &str = "carol@example.org";
+
+fn conflicts(report: &Report) -> Vec<(ConflictKind, &str)> {
+    report.conflicts.iter().map(|conflict| (conflict.kind, conflict.person.entry.as_str())).collect()
+}
+
+async fn with_token(administrator: &AdminService, scopes: &[Permission]) -> AdminService {
+    let token = administrator.create_token(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
+    Authorizer::new(administrator).for_token(token.expose(), Network::LOCAL).await.expect("a valid token")
+}
+
+#[tokio::test]
+async fn entry_adopts_an_account_only_after_a_confirmation_and_leaves_it_its_names() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    let carol = app.visitor().await.sign_in(CAROL).await;
+    let before = account(&app, CAROL).await;
+    directory.add(FakeDirectory::entry("cshaw", "Carol@Example.org", &["finance"]));
+    let report = app.sync_directory().await;
+    assert_eq!(kinds(&report.waiting), [(ChangeKind::Adopt, "cshaw")]);
+    assert_eq!(account(&app, CAROL).await, before);
+
+    app.run_directory(DirectoryRequest::Confirm(report.digest.expect("a digest"))).await;
+    let after = account(&app, CAROL).await;
+    assert_eq!((after.id, after.user_name, after.address), (before.id, before.user_name, before.address));
+    assert_eq!(groups_of(&app, CAROL).await, ["finance"]);
+    assert!(carol.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn account_with_an_unverified_address_is_linked_only_singly() {
+    let app = TestApp::open().await;
+    app.visitor().await.sign_in(CAROL).await;
+    app.portal.admin.set_address(&CAROL, &ADA.parse().expect("an address")).await.done();
+    follow_ada_and_bob(&app).await;
+    assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::UnverifiedAddress, "ada")]);
+    app.run_directory(link("ada", ADA)).await;
+    assert_eq!(groups_of(&app, ADA).await, ["staff"]);
+}
+
+#[tokio::test]
+async fn of_two_entries_with_one_address_only_the_chosen_one_gets_the_account() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    let directory = connect(&app);
+    directory.add(FakeDirectory::entry("ada", ADA, &["staff"]));
+    directory.add(FakeDirectory::entry("eve", ADA, &["finance"]));
+    let shared = [(ConflictKind::SharedAddress, "ada"), (ConflictKind::SharedAddress, "eve")];
+    assert_eq!(conflicts(&app.confirm_directory().await), shared);
+
+    app.run_directory(link("ada", ADA)).await;
+    let refused = app.run_directory(link("eve", ADA)).await;
+    assert_eq!(refused.run.outcome, Outcome::ChangedSincePreview);
+    assert_eq!(conflicts(&refused.report.expect("a report")), [(ConflictKind::AddressTaken, "eve")]);
+    assert_eq!(groups_of(&app, ADA).await, ["staff"]);
+}
+
+#[tokio::test]
+async fn recreated_entry_gets_no_new_account_and_can_be_linked_to_the_old_one_with_its_factors() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.add(Entry { id: Some("recreated".to_owned()), ..directory.remove("ada") });
+    assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::Recreated, "recreated")]);
+    assert_eq!(count_accounts(&app).await, 2);
+    app.advance(MINUTE);
+    assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AccountDisabled);
+
+    app.run_directory(link("recreated", ADA)).await;
+    app.advance(MINUTE);
+    assert_eq!(app.visitor().await.sign_in_with_totp(&phone).await.context.session.user, ada.context.session.user);
+}
+
+#[tokio::test]
+async fn reserved_address_gets_no_account_until_it_is_released() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    app.portal.admin.delete_account(&ADA).await.done();
+    follow_ada_and_bob(&app).await;
+    let report = app.run_directory(link("ada", ADA)).await.report.expect("a report");
+    assert_eq!(conflicts(&report), [(ConflictKind::AddressReserved, "ada")]);
+    assert_eq!(count_accounts(&app).await, 1);
+
+    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Create, "ada")]);
+}
+
+#[tokio::test]
+async fn resolution_does_not_follow_an_entry_to_another_address() {
+    let app = TestApp::open().await;
+    operator(&app, ADA, Role::Auditor).await;
+    operator(&app, CAROL, Role::Administrator).await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.edit("ada", |entry| entry.addresses = vec![CAROL.to_owned()]);
+    assert_eq!(app.run_directory(link("ada", ADA)).await.run.outcome, Outcome::ChangedSincePreview);
+    assert_eq!(account(&app, CAROL).await.groups, []);
+}
+
+#[tokio::test]
+async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
+    let app = TestApp::open().await;
+    operator(&app, ADA, Role::Auditor).await;
+    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    follow_ada_and_bob(&app).await;
+    assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
+    let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;
+    assert_eq!(without_roles.run_directory(link("ada", ADA)).await.refusal(), AdminRefusal::Forbidden);
+    let with_roles = with_token(&administrator, &Permission::ALL).await;
+    assert_eq!(with_roles.run_directory(link("ada", ADA)).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(account(&app, ADA).await.groups, []);
+
+    administrator.run_directory(link("ada", ADA)).await.done();
+    assert_eq!(groups_of(&app, ADA).await, ["staff"]);
+    assert_eq!(account(&app, ADA).await.role, Some(Role::Auditor));
+    assert_eq!(without_roles.unlink_from_directory(&ADA).await.refusal(), AdminRefusal::Forbidden);
+}
+
+#[tokio::test]
+async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
+    let app = TestApp::open().await;
+    let help_desk = operator(&app, CAROL, Role::HelpDesk).await.0.as_operator().await.expect("an operator");
+    follow_ada_and_bob(&app).await;
+    assert!(help_desk.directory_status().await.done().is_some());
+    for request in [DirectoryRequest::Test, DirectoryRequest::Sync, DirectoryRequest::ConfirmPrinted, link("bob", BOB)]
+    {
+        assert_eq!(help_desk.run_directory(request).await.refusal(), AdminRefusal::Forbidden);
+    }
+    assert_eq!(help_desk.unlink_from_directory(&BOB).await.refusal(), AdminRefusal::Forbidden);
+}
+
+#[tokio::test]
+async fn administrator_who_loses_the_role_during_a_run_confirms_nothing() {
+    let app = TestApp::open().await;
+    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    connect(&app).add(FakeDirectory::entry("ada", ADA, &[]));
+    let digest = app.sync_directory().await.digest.expect("a digest");
+    let run = administrator.begin_directory_run(DirectoryRequest::Confirm(digest)).await.done();
+    app.portal.admin.revoke_role(&CAROL).await.done();
+    assert_eq!(run.finish().await.expect("a store").run.outcome, Outcome::ChangedSincePreview);
+    assert_eq!(count_accounts(&app).await, 1);
+}
+
+#[tokio::test]
+async fn disabled_entry_disables_the_account_that_it_adopts() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    let carol = app.visitor().await.sign_in(CAROL).await;
+    directory.add(Entry { is_disabled: true, ..FakeDirectory::entry("carol", CAROL, &[]) });
+    app.sync_directory().await;
+    assert!(carol.has_valid_session().await);
+    app.confirm_directory().await;
+    assert!(is_disabled(&app, CAROL).await && !carol.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn linking_a_disabled_entry_does_not_disable_the_last_administrator() {
+    let app = TestApp::open().await;
+    operator(&app, CAROL, Role::Administrator).await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.add(Entry { is_disabled: true, ..FakeDirectory::entry("carol", CAROL, &[]) });
+    assert_eq!(app.run_directory(link("carol", CAROL)).await.run.outcome, Outcome::Completed);
+    assert!(!is_disabled(&app, CAROL).await);
+}
+
+#[tokio::test]
+async fn first_run_with_nothing_but_a_conflict_is_confirmed_by_resolving_it() {
+    let app = TestApp::open().await;
+    operator(&app, CAROL, Role::Administrator).await;
+    let directory = connect(&app);
+    directory.add(FakeDirectory::entry("carol", CAROL, &[]));
+    assert_eq!(app.run_directory(link("carol", CAROL)).await.run.outcome, Outcome::Completed);
+    directory.add(FakeDirectory::entry("ada", ADA, &[]));
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Create, "ada")]);
+}
+
+#[tokio::test]
+async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_recurs() {
+    let app = TestApp::open().await;
+    let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
+    let directory = follow_ada_and_bob(&app).await;
+    let entries = [directory.remove("ada"), directory.remove("bob")];
+    let digest = app.sync_directory().await.digest.expect("a digest");
+    administrator.run_directory(DirectoryRequest::Confirm(digest)).await.done();
+    for entry in entries {
+        directory.add(entry);
+    }
+    administrator.run_directory(DirectoryRequest::Sync).await.done();
+    directory.remove("ada");
+    directory.remove("bob");
+    assert_eq!(app.run_directory(DirectoryRequest::ConfirmPrinted).await.run.outcome, Outcome::ChangedSincePreview);
+}

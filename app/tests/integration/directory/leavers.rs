@@ -1,0 +1,183 @@
+//! Entries that are disabled, expire or disappear, and that come back.
+
+use std::sync::Arc;
+
+use postern_app::admin::AdminRefusal;
+use postern_app::directory::{ChangeKind, EntryProblemKind};
+use postern_core::model::{Network, Refusal, Role};
+use postern_core::testing::MemoryStore;
+
+use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};
+use crate::accounts::app_passwords::{CALENDAR, WIKI, send};
+use crate::accounts::applications::{Client, deliver_logouts, has_access, register};
+use crate::accounts::gate::{check, pass};
+use crate::accounts::roles::operator;
+use crate::accounts::setup::{BOB, HOUR, MINUTE, email_account, invitation_token, with_key};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+
+const NOTES: Client = Client { id: "notes", level: 1, who: None };
+
+async fn set_disabled(app: &TestApp, directory: &FakeDirectory, id: &str, is_disabled: bool) {
+    directory.edit(id, |entry| entry.is_disabled = is_disabled);
+    app.sync_directory().await;
+}
+
+#[tokio::test]
+async fn leaver_loses_all_access_and_returning_revives_none() {
+    let app = TestApp::open().await;
+    let gate = &app.portal.gate;
+    register(&app, &[NOTES]).await;
+    let (ada, mut key) = with_key(&app).await;
+    let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
+    let cookie = pass(gate, &ada, WIKI).await;
+    let tokens = NOTES.redeem(&app, &NOTES.authorize(&ada).await.expect("a code")).await.expect("tokens");
+    let directory = follow_ada_and_bob(&app).await;
+    let access = async || {
+        [
+            ada.has_valid_session().await,
+            check(gate, WIKI, &[&cookie]).await.is_ok(),
+            send(&app, WIKI, &password).await.is_ok(),
+            has_access(&app, &tokens).await,
+            NOTES.refresh(&app, &tokens).await.is_some(),
+        ]
+    };
+    assert_eq!(access().await, [true; 5]);
+
+    let entry = directory.remove("ada");
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Disable, "ada")]);
+    assert_eq!(access().await, [false; 5]);
+    assert!(deliver_logouts(&app).await.contains(&(NOTES.id.to_owned(), String::new())));
+    let browser = app.visitor().await;
+    let assertion = browser.passkey_assertion(&mut key, |_| {}).await;
+    assert_eq!(browser.submit_passkey(&assertion).await.refusal(), Refusal::AccountDisabled);
+
+    directory.add(entry);
+    assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Enable, "ada")]);
+    assert_eq!(access().await, [false; 5]);
+    assert!(app.visitor().await.sign_in_with_passkey(&mut key).await.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn api_keys_are_suspended_while_either_mark_is_set() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let clients = &app.portal.clients;
+    email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    let (key, secret) =
+        clients.create_for_operator(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
+    let key = key.to_string();
+    let secret = secret.to_text();
+    let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
+    set_disabled(&app, &directory, "ada", true).await;
+    assert!(!works().await);
+    admin.disable(&ADA).await.done();
+    admin.enable(&ADA).await.done();
+    assert!(!works().await);
+    set_disabled(&app, &directory, "ada", false).await;
+    assert!(works().await);
+}
+
+#[tokio::test]
+async fn entry_that_expires_is_disabled_without_any_change_in_the_directory() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.edit("ada", |entry| entry.expires_at = Some(app.now() + HOUR));
+    app.sync_directory().await;
+    assert!(!is_disabled(&app, ADA).await);
+    app.advance(HOUR);
+    app.sync_directory().await;
+    assert!(is_disabled(&app, ADA).await);
+}
+
+#[tokio::test]
+async fn invitation_of_a_leaver_stays_void_after_their_return() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    directory.add(FakeDirectory::entry("carol", "carol@example.org", &[]));
+    app.sync_directory().await;
+    let token = invitation_token(&app).await;
+    set_disabled(&app, &directory, "carol", true).await;
+    set_disabled(&app, &directory, "carol", false).await;
+    assert_eq!(app.visitor().await.accept_invitation(&token).await.refusal(), Refusal::LinkExpired);
+}
+
+/// Disables Ada both as an operator and in the directory, and Bob only in the directory.
+async fn set_both_marks(app: &TestApp) -> FakeDirectory {
+    let directory = follow_ada_and_bob(app).await;
+    app.portal.admin.disable(&ADA).await.done();
+    set_disabled(app, &directory, "ada", true).await;
+    set_disabled(app, &directory, "bob", true).await;
+    directory
+}
+
+#[tokio::test]
+async fn operator_does_not_lift_the_mark_of_the_directory() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let directory = set_both_marks(&app).await;
+    assert_eq!(admin.enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
+    admin.enable(&ADA).await.done();
+    assert_eq!(count_disabled(&app).await, 2);
+    set_disabled(&app, &directory, "ada", false).await;
+    assert!(!is_disabled(&app, ADA).await);
+}
+
+#[tokio::test]
+async fn directory_does_not_lift_the_mark_of_an_operator() {
+    let app = TestApp::open().await;
+    let directory = set_both_marks(&app).await;
+    set_disabled(&app, &directory, "ada", false).await;
+    assert!(is_disabled(&app, ADA).await);
+    app.portal.admin.enable(&ADA).await.done();
+    assert!(!is_disabled(&app, ADA).await);
+}
+
+#[tokio::test]
+async fn both_marks_survive_a_restore() {
+    let original = TestApp::open().await;
+    let directory = set_both_marks(&original).await;
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &back_up(&original.portal, original.now()).await, original.now()).await.expect("a restore");
+    let app = TestApp::over(store, original.clock.clone(), &[1], 5, 1).await.expect("startup");
+    app.portal.maintenance.rebuild_if_needed().await.done();
+    assert_eq!(app.portal.admin.enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
+
+    directory.connect(&app, FakeDirectory::settings(&GROUPS));
+    set_disabled(&app, &directory, "ada", false).await;
+    set_disabled(&app, &directory, "bob", false).await;
+    assert_eq!([is_disabled(&app, ADA).await, is_disabled(&app, BOB).await], [true, false]);
+}
+
+#[tokio::test]
+async fn last_administrator_stays_enabled_until_there_is_another_but_loses_groups() {
+    let app = TestApp::open().await;
+    let (ada, _) = operator(&app, ADA, Role::Administrator).await;
+    let directory = follow_ada_and_bob(&app).await;
+    app.run_directory(link("ada", ADA)).await;
+    assert_eq!(groups_of(&app, ADA).await, ["staff"]);
+    directory.remove("ada");
+    for _ in 0..2 {
+        assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::LastAdministrator, "ada")]);
+    }
+    assert!(ada.as_operator().await.is_ok());
+    assert_eq!(account(&app, ADA).await.groups, []);
+
+    app.advance(MINUTE);
+    operator(&app, BOB, Role::Administrator).await;
+    app.sync_directory().await;
+    assert!(is_disabled(&app, ADA).await && ada.as_operator().await.is_err());
+}
+
+#[tokio::test]
+async fn one_of_two_administrators_who_leave_in_one_run_stays_enabled() {
+    let app = TestApp::open().await;
+    let directory = follow_ada_and_bob(&app).await;
+    for (id, address) in [("ada", ADA), ("bob", BOB)] {
+        operator(&app, address, Role::Administrator).await;
+        directory.edit(id, |entry| entry.is_disabled = true);
+    }
+    assert_eq!(problems(&app.sync_directory().await), [(EntryProblemKind::LastAdministrator, "bob")]);
+    assert_eq!(count_disabled(&app).await, 1);
+}

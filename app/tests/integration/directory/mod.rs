@@ -1,0 +1,88 @@
+//! Accounts that follow a directory.
+
+mod adoption;
+mod holds;
+mod joiners;
+mod leavers;
+mod linked;
+mod owners;
+mod races;
+mod runs;
+mod views;
+
+use postern_app::admin::{AccountQuery, AccountState, AccountView, DirectoryRequest};
+use postern_app::directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
+
+use crate::accounts::setup::BOB;
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+
+/// The groups that are mapped.
+const GROUPS: [&str; 3] = ["staff", "finance", "research"];
+
+/// Connects an empty directory.
+fn connect(app: &TestApp) -> FakeDirectory {
+    let directory = FakeDirectory::default();
+    directory.connect(app, FakeDirectory::settings(&GROUPS));
+    directory
+}
+
+/// Connects a directory with the entries `ada` and `bob` in `staff`, and confirms the first run. It adopts the accounts
+/// that they have already, unless there is a conflict.
+async fn follow_ada_and_bob(app: &TestApp) -> FakeDirectory {
+    let directory = connect(app);
+    directory.add(FakeDirectory::entry("ada", ADA, &["staff"]));
+    directory.add(FakeDirectory::entry("bob", BOB, &["staff"]));
+    app.confirm_directory().await;
+    directory
+}
+
+/// Returns the stable id of one of many people, which is their user name too.
+fn person(number: usize) -> String {
+    format!("person{number}")
+}
+
+/// Adds the entries of this many [people](person) in `staff`.
+fn add_people(directory: &FakeDirectory, count: usize) {
+    for id in (0..count).map(person) {
+        directory.add(FakeDirectory::entry(&id, &format!("{id}@example.org"), &["staff"]));
+    }
+}
+
+fn link(entry: &str, address: &str) -> DirectoryRequest {
+    DirectoryRequest::Link { entry: entry.to_owned(), address: address.parse().expect("an address") }
+}
+
+async fn account(app: &TestApp, name: &str) -> AccountView {
+    app.portal.admin.account(&name).await.done()
+}
+
+async fn groups_of(app: &TestApp, name: &str) -> Vec<String> {
+    account(app, name).await.groups.iter().map(ToString::to_string).collect()
+}
+
+async fn is_disabled(app: &TestApp, name: &str) -> bool {
+    account(app, name).await.state == AccountState::Disabled
+}
+
+async fn count_accounts(app: &TestApp) -> usize {
+    app.portal.admin.accounts(&AccountQuery::default(), None).await.done().total
+}
+
+async fn count_disabled(app: &TestApp) -> usize {
+    let query = AccountQuery { status: Some("disabled".to_owned()), ..AccountQuery::default() };
+    app.portal.admin.accounts(&query, None).await.done().total
+}
+
+async fn status(app: &TestApp) -> DirectoryStatus {
+    app.portal.admin.directory_status().await.done().expect("a directory")
+}
+
+/// Returns the kind of each change, with the stable id of its entry.
+fn kinds(changes: &[PlannedChange]) -> Vec<(ChangeKind, &str)> {
+    changes.iter().map(|change| (change.kind, change.person.entry.as_str())).collect()
+}
+
+/// Returns the kind of each problem, with the stable id of its entry.
+fn problems(report: &Report) -> Vec<(EntryProblemKind, &str)> {
+    report.problems.iter().map(|problem| (problem.kind, problem.person.entry.as_str())).collect()
+}

@@ -1,0 +1,110 @@
+//! What the owner of an account that follows the directory can change.
+
+use postern_app::account::Suggestion;
+use postern_app::backend::Settings;
+use postern_core::factor::totp;
+use postern_core::model::Refusal;
+
+use super::{account, follow_ada_and_bob};
+use crate::accounts::setup::{MINUTE, STEP_UP_WINDOW, email_account, with_recovery_codes, with_totp};
+use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, Visitor, code};
+
+const PROPOSED: &str = "ada.king@example.org";
+const OTHER: &str = "ada@example.net";
+
+async fn portal_without_address_changes() -> TestApp {
+    TestApp::with(Settings { allow_address_change: false, ..Settings::default() }).await
+}
+
+async fn propose(app: &TestApp, directory: &FakeDirectory, address: &str) {
+    directory.edit("ada", |entry| entry.addresses = vec![address.to_owned()]);
+    app.sync_directory().await;
+}
+
+async fn suggestion(owner: &Visitor) -> Option<Suggestion> {
+    let portal = &owner.app.portal;
+    let state = portal.users.load_session_state(&owner.context).await.done();
+    portal.accounts.suggestion(&state, &[]).await.done()
+}
+
+#[tokio::test]
+async fn owner_changes_the_name_only_while_the_entry_has_none() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    app.portal.accounts.set_display_name(&ada.context, "Ada").await.done();
+
+    directory.edit("ada", |entry| entry.display_name = Some("Ada King".to_owned()));
+    app.sync_directory().await;
+    assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(account(&app, ADA).await.name(), "Ada King");
+}
+
+#[tokio::test]
+async fn owner_who_may_not_change_the_address_can_confirm_only_the_proposed_one() {
+    let app = portal_without_address_changes().await;
+    let ada = email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    let accounts = &app.portal.accounts;
+    assert_eq!(accounts.begin_address_change(&ada.context, PROPOSED).await.refusal(), Refusal::OperatorOnly);
+
+    propose(&app, &directory, PROPOSED).await;
+    assert_eq!(accounts.begin_address_change(&ada.context, OTHER).await.refusal(), Refusal::OperatorOnly);
+    assert_eq!(accounts.release_former_address(&ada.context, PROPOSED).await.refusal(), Refusal::OperatorOnly);
+    ada.change_address(PROPOSED).await;
+    let changed = account(&app, PROPOSED).await;
+    assert_eq!(changed.address.address, PROPOSED);
+    assert_eq!(changed.directory.expect("a link").proposed_address, None);
+}
+
+#[tokio::test]
+async fn code_for_an_address_that_is_no_longer_proposed_changes_nothing() {
+    for replacement in [OTHER, ADA] {
+        let app = portal_without_address_changes().await;
+        let ada = email_account(&app).await;
+        let directory = follow_ada_and_bob(&app).await;
+        propose(&app, &directory, PROPOSED).await;
+        app.advance(MINUTE);
+        app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await.done();
+        let digits = code(&ada.emailed_code().await);
+
+        propose(&app, &directory, replacement).await;
+        let refused = app.portal.accounts.finish_address_change(&ada.context, &digits).await;
+        assert_eq!(refused.refusal(), Refusal::OperatorOnly, "{replacement}");
+        assert_eq!(account(&app, ADA).await.former_addresses, Vec::<String>::new());
+    }
+}
+
+#[tokio::test]
+async fn confirming_a_proposed_address_needs_a_fresh_second_factor() {
+    let app = portal_without_address_changes().await;
+    let (ada, _) = with_totp(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    propose(&app, &directory, PROPOSED).await;
+    app.advance(STEP_UP_WINDOW + MINUTE);
+    let refused = app.portal.accounts.begin_address_change(&ada.context, PROPOSED).await;
+    assert_eq!(refused.refusal(), Refusal::StepUp { with: vec![totp::KIND] });
+}
+
+#[tokio::test]
+async fn proposed_address_is_suggested_unless_the_owner_has_left_it() {
+    let app = TestApp::open().await;
+    let (ada, ..) = with_recovery_codes(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    ada.change_address(OTHER).await;
+    assert_eq!(suggestion(&ada).await, Some(Suggestion::AddPasskey { needed_by: None }));
+
+    propose(&app, &directory, PROPOSED).await;
+    assert_eq!(suggestion(&ada).await, Some(Suggestion::ConfirmAddress { address: PROPOSED.to_owned() }));
+}
+
+#[tokio::test]
+async fn export_has_the_entry_of_the_directory() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let directory = follow_ada_and_bob(&app).await;
+    propose(&app, &directory, PROPOSED).await;
+    let link = app.portal.accounts.export(&ada.context).await.done().directory.expect("a link");
+    assert_eq!(link.dn, "uid=ada,ou=people,dc=example,dc=org");
+    assert_eq!(link.proposed_address.expect("a proposal").address, PROPOSED);
+}
