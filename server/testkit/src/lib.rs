@@ -7,6 +7,7 @@
 
 pub mod app;
 pub mod browser;
+pub mod fake_directory;
 pub mod openapi;
 pub mod operator;
 pub mod phone;

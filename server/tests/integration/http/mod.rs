@@ -16,6 +16,7 @@ mod accounts_step_up;
 mod admin;
 mod admin_applications;
 mod admin_console;
+mod admin_directory;
 mod allocations;
 mod api_codes;
 mod api_hotp;

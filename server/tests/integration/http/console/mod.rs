@@ -3,10 +3,12 @@
 mod access;
 mod applications;
 mod audit;
+mod directory;
 mod email;
 mod groups;
 mod overview;
 mod people;
 mod person;
 mod roles;
+mod synced_people;
 mod tokens;
