@@ -7,6 +7,7 @@
 
 pub mod app;
 pub mod browser;
+pub mod directory_server;
 pub mod fake_directory;
 pub mod openapi;
 pub mod operator;
@@ -15,8 +16,10 @@ pub mod process;
 pub mod prometheus;
 pub mod redis;
 mod response;
+pub mod samba;
 pub mod sentinel;
 pub mod service;
+pub mod slapd;
 pub mod smtp;
 pub mod terminal;
 pub mod wait;

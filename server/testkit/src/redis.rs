@@ -254,7 +254,7 @@ impl Running {
 }
 
 /// Spawns a shell that kills the server once its stdin closes, which happens when the test process exits.
-fn spawn_watchdog(server: u32) -> Child {
+pub(crate) fn spawn_watchdog(server: u32) -> Child {
     Command::new("sh")
         .args(["-c", "read _; kill -9 $0", &server.to_string()])
         .stdin(Stdio::piped())

@@ -4,6 +4,7 @@ mod config;
 mod doc_links;
 mod http;
 mod init;
+mod ldap;
 mod mail;
 mod operator;
 mod release_fixtures;

@@ -2,6 +2,8 @@
 
 mod cluster;
 mod crash;
+mod directory;
+mod directory_commands;
 mod flood;
 mod interop;
 mod resharding;
