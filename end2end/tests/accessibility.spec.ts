@@ -48,7 +48,7 @@ for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "
 
       for (const [name, scenario] of consoleScenarios) {
         test(`console ${name} pages pass axe and do not overflow`, async ({ adminConsole }) => {
-          await scenario(adminConsole, (state) => inspect(adminConsole.page, state));
+          await scenario(adminConsole, (state, page = adminConsole.page) => inspect(page, state));
         });
       }
     });

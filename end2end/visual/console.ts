@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Locator, expect } from "@playwright/test";
+import { type Locator, type Page, expect } from "@playwright/test";
 import { Admin } from "../pages/admin.ts";
 import { BRUNO, CARMEN, type Company, type Employee, LAPTOP, ZOE, test as base } from "./company.ts";
 
@@ -26,7 +26,8 @@ const INVITED = {
 /** The invited person whose mailbox does not exist. */
 export const REJECTED_ADDRESS = "dmitri@example.org";
 
-export type ConsoleScenario = (adminConsole: AdminConsole, checkpoint: (state: string) => Promise<void>) => Promise<void>;
+/** A checkpoint examines the console's page, unless it is given another. */
+export type ConsoleScenario = (adminConsole: AdminConsole, checkpoint: (state: string, page?: Page) => Promise<void>) => Promise<void>;
 
 export class AdminConsole extends Admin {
   private clicks = 0;

@@ -1,10 +1,13 @@
-// Makes the pictures of the README and the guides from the demo: `make pictures`. Needs GraphicsMagick and pngquant.
+// Makes the pictures of the README and the guides with `make pictures`. Needs GraphicsMagick, pngquant and slapd.
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 import { SecurityKey } from "../fixtures/security-key.ts";
-import { type Page, expect, test } from "../fixtures/test.ts";
+import { type Page, expect } from "../fixtures/test.ts";
 import { CODE_CLICKS, KEY_CLICKS, clickThrough } from "../pages/walkthrough.ts";
+import { COMPANY } from "./company.ts";
+import { test } from "./console.ts";
+import { causeHold, confirm, withDirectory } from "./console/directory.ts";
 import { openDemoConsole, openSampleApplication } from "./sample-company-scenarios.ts";
 
 const FOLDER = "../docs/images";
@@ -62,4 +65,16 @@ test("sample company is captured", async ({ visitor }) => {
   await page.context().clearCookies();
   await openSampleApplication(visitor, "payroll");
   await savePicture(page, "sign-in");
+});
+
+test.describe(() => {
+  test.use(COMPANY);
+
+  test("held directory run is captured", async ({ adminConsole: admin }) => {
+    await withDirectory(admin, async (slapd) => {
+      await confirm(admin);
+      await causeHold(admin, slapd);
+      await savePicture(admin.page, "admin-directory");
+    });
+  });
 });

@@ -39,7 +39,7 @@ test.describe(() => {
 
   for (const [name, scenario] of consoleScenarios) {
     test(`console ${name} pages are captured`, async ({ adminConsole }) => {
-      await scenario(adminConsole, (state) => screenshot(adminConsole.page, state));
+      await scenario(adminConsole, (state, page = adminConsole.page) => screenshot(page, state));
     });
   }
 });

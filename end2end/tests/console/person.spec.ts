@@ -23,7 +23,7 @@ test("help with a lost phone", async ({ adminConsole: admin, company }) => {
   const newPhone = await company.newBrowser(BRUNO, PHONE);
   const link = newPhone.at(await admin.secret.innerText());
   await link.open();
-  await newPhone.page.locator('form[action="/forms/recover"] button').click();
+  await link.press("Send code");
   await newPhone.signIn.type(await newPhone.readCode(BRUNO.address));
   await newPhone.addApp();
   await admin.click(admin.link(`Back to ${BRUNO.name}`));

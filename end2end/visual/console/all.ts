@@ -2,6 +2,7 @@
 import { accessScenarios } from "./access.ts";
 import { applicationsScenarios } from "./applications.ts";
 import { auditScenarios } from "./audit.ts";
+import { directoryScenarios } from "./directory.ts";
 import { emailScenarios } from "./email.ts";
 import { groupsScenarios } from "./groups.ts";
 import { overviewScenarios } from "./overview.ts";
@@ -14,6 +15,7 @@ export const consoleScenarios = Object.entries({
   ...personScenarios,
   ...emailScenarios,
   ...groupsScenarios,
+  ...directoryScenarios,
   ...applicationsScenarios,
   ...accessScenarios,
   ...auditScenarios,

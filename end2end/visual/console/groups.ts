@@ -4,7 +4,7 @@ import type { AdminConsole, ConsoleScenario } from "../console.ts";
 
 export const KEY_FILE = ["serial,seed,type", ...["hotp", "totp", "totp", "totp"].map((type, index) => `TK000${index + 1},${String(index + 1).repeat(40)},${type}`)].join("\n");
 
-async function openGroup(admin: AdminConsole, name: string) {
+export async function openGroup(admin: AdminConsole, name: string) {
   await admin.go("/groups");
   await admin.click(admin.link(name));
 }

@@ -3,10 +3,10 @@ import { expect } from "@playwright/test";
 import { ADMINISTRATOR, BRUNO, CARMEN, ZOE } from "../company.ts";
 import { type AdminConsole, type ConsoleScenario, REJECTED_ADDRESS } from "../console.ts";
 
-const open = (admin: AdminConsole, address: string, query = "") => admin.go(`/people/person?id=${address}${query}`);
+export const open = (admin: AdminConsole, address: string, query = "") => admin.go(`/people/person?id=${address}${query}`);
 
 /** Opens the page that asks before an action. The link may be in a closed menu. */
-async function ask(admin: AdminConsole, action: string) {
+export async function ask(admin: AdminConsole, action: string) {
   const href = await admin.main.locator(`a[href*="action=${action}"]`).first().getAttribute("href");
   await admin.go((href ?? "").replace("/admin", ""));
 }
