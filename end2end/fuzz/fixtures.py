@@ -10,6 +10,7 @@ import os
 import queue
 import re
 import subprocess
+import time
 from dataclasses import dataclass, field
 
 import pyotp
@@ -406,3 +407,37 @@ def group():
     settings = group_settings().body
     call("POST", "/admin/groups", settings, headers=admin_token())
     return Fixture(path={"group": settings["name"]}, body=group_settings().body)
+
+
+# Directory
+
+
+def idle_directory() -> dict:
+    """Waits until no run is in progress, and returns the state of the directory."""
+    deadline = time.monotonic() + TIMEOUT_SECONDS
+    while (state := call("GET", "/admin/directory", headers=admin_token()))["status"]["running"]:
+        if time.monotonic() > deadline:
+            raise RuntimeError("a directory run did not end")
+        time.sleep(0.1)
+    return state
+
+
+def run_directory(action: str, **fields) -> dict:
+    """Does a run and returns its report."""
+    idle_directory()
+    call("POST", "/admin/directory/runs", {"action": action} | fields, headers=admin_token())
+    return idle_directory()["report"]
+
+
+@fixture("POST /admin/directory/runs")
+def directory_run():
+    idle_directory()
+    return Fixture(body={"action": "sync", "digest": None, "entry": None, "address": None})
+
+
+@fixture("DELETE /admin/accounts/{account}/directory-link")
+def linked_account():
+    """The entry in directory.ldif creates its account, and adopts it again after each unlinking."""
+    if digest := run_directory("preview")["digest"]:
+        run_directory("confirm", digest=digest)
+    return Fixture(path={"account": "grace@example.org"})
