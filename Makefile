@@ -138,9 +138,10 @@ bench: ## Benchmarks requests against a baseline, and against Vault if it is ins
 
 ACCOUNTS := 1000 10000 100000 1000000
 
-bench-scale: ## Measures stores with many accounts; ACCOUNTS='1000 10000' sets the sizes
+bench-scale: ## Measures stores with many accounts, and directory runs; ACCOUNTS='1000 10000' sets the sizes
 	$(call step,bench-scale,cargo bench --locked --package postern --bench requests -- scale $(ACCOUNTS))
 	$(call step,lists and audit log,cargo bench --locked --package postern --bench requests -- lists)
+	$(call step,directory runs,cargo bench --locked --package postern --bench requests -- directory)
 
 qr-library: setup-node ## Copies the QR library, as pinned in end2end/package.json, into public/
 	$(call step,qr-library,for file in $(QR_LIBRARY); do cp end2end/node_modules/qr/$$file public/qr/vendor/; done)

@@ -28,7 +28,7 @@ pub async fn measure(postern: &mut Postern, run: u8, person: UserId) -> Vec<f64>
     postern.process.set("POSTERN_MAIL_FROM", "Postern <mfa@example.org>");
     let mut server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
     server.redis_pids.extend(postern.redis.as_ref().map(testkit::redis::RedisServer::pid));
-    let mut browser = appoint_administrator(postern, &mail, run).await;
+    let mut browser = appoint_administrator(postern, &origin, &mail, run).await;
 
     let application = add_application(postern, &format!("Forge {run}"));
     let paths: [&str; PAGES.len()] = [
@@ -65,9 +65,9 @@ fn add_application(postern: &Postern, name: &str) -> String {
 }
 
 /// Signs up, adds a key, grants the role, and returns the browser once that key has proved its session.
-async fn appoint_administrator(postern: &Postern, mail: &SmtpServer, run: u8) -> Browser {
+pub async fn appoint_administrator(postern: &Postern, origin: &str, mail: &SmtpServer, run: u8) -> Browser {
     let address = &format!("admin-{run}@example.org");
-    let mut browser = Browser::new(postern.process.address, &postern.process.origin());
+    let mut browser = Browser::new(postern.process.address, origin);
     let mut inbox = mail.inbox(address);
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, "/forms/sign-in/send", &[("address", address)]).await;

@@ -9,10 +9,10 @@ use testkit::smtp::SmtpServer;
 
 use crate::load::Connection;
 
+pub const ORIGIN: &str = "https://mfa.example.org";
 pub const PORTAL_HOST: &str = "mfa.example.org";
 pub const PROTECTED_HOST: &str = "wiki.example.org";
 
-const ORIGIN: &str = "https://mfa.example.org";
 const PATH: &str = "/api/v1/forward-auth";
 const COOKIE_NAME: &str = "__Secure-postern-gate";
 const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";

@@ -5,9 +5,11 @@
 
 mod benchmarks;
 mod console;
+mod directory;
 mod floor;
 mod gate;
 mod growth;
+mod large_directory;
 mod lists;
 mod load;
 mod oidc;
@@ -35,6 +37,7 @@ fn main() {
         [role, address, redis] if role == floor::ROLE => tokio.block_on(floor::serve(address, redis)),
         [mode, sizes @ ..] if mode == scale::MODE => tokio.block_on(scale::measure(sizes)),
         [mode] if mode == lists::MODE => tokio.block_on(lists::measure()),
+        [mode] if mode == directory::MODE => tokio.block_on(directory::measure()),
         names => tokio.block_on(measure(|title| names.is_empty() || names.iter().any(|name| title.contains(name)))),
     }
 }
