@@ -1,5 +1,5 @@
-//! Checks that relative links in the documentation lead to existing files and headings, and that the book has every
-//! page.
+//! Checks that relative links in the documentation lead to existing files and headings, that the book has every page,
+//! and that guides show the files that are tested.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -79,5 +79,21 @@ fn runbook_links_in_alerts_resolve() {
     assert_eq!(runbooks.len(), alerts.matches("- alert:").count());
     for link in runbooks {
         assert!(resolves(&root().join("README.md"), link), "{link}");
+    }
+}
+
+#[test]
+fn directory_guides_show_the_tested_configurations() {
+    let guides = [
+        ("connect-openldap.md", "openldap.toml"),
+        ("connect-openldap.md", "slapd-access.ldif"),
+        ("connect-active-directory.md", "active-directory.toml"),
+    ];
+    for (guide, file) in guides {
+        let text = fs::read_to_string(root().join("docs/tasks").join(guide)).expect("a guide");
+        let tested = fs::read_to_string(root().join("deploy/ldap").join(file)).expect("a configuration");
+        // A block begins with its language, and is indented in a numbered step.
+        let is_tested = |block: &str| block.trim_end().lines().skip(1).map(str::trim_start).eq(tested.lines());
+        assert!(text.split("```").any(is_tested), "{guide} has no block that equals deploy/ldap/{file}");
     }
 }
