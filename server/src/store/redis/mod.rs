@@ -123,8 +123,14 @@ impl RedisStore {
             .await
     }
 
-    /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached.
+    /// Runs a script and converts its reply.
     async fn eval<R: FromValue>(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<R> {
+        self.eval_raw(script, keys, args, ack).await?.convert()
+    }
+
+    /// Runs a script with `EVALSHA`, falling back to `EVAL` if it is not cached. Not generic, so that the binary has it
+    /// once rather than for each type of reply.
+    async fn eval_raw(&self, script: &Script, keys: &[String], args: &[Value], ack: Ack) -> FredResult<Value> {
         let key = keys.first().map_or("", String::as_str);
         let by_hash =
             |client: Client| async move { client.evalsha(script.sha1().clone(), keys.to_vec(), args.to_vec()).await };
