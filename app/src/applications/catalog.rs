@@ -13,6 +13,7 @@ use super::application::{Application, OpenIdApplication, Source};
 use super::declarations::{Declarations, GateSettings, host_id};
 use super::groups::Groups;
 use crate::backend::Settings;
+use crate::sort::CompactSort as _;
 
 /// What the store has.
 #[derive(Default)]
@@ -90,7 +91,7 @@ impl Catalog {
             by_id.insert(application.id.clone(), Arc::new(application));
         }
         let mut applications: Vec<Arc<Application>> = by_id.values().cloned().collect();
-        applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
+        applications.compact_sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
         Self {

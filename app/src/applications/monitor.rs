@@ -13,6 +13,7 @@ use postern_core::port::{Count, LogEntry, MAX_COMMIT_SIZE, Window};
 
 use super::tables::{self, RefusedRequest};
 use crate::backend::Backend;
+use crate::sort::CompactSort as _;
 
 /// The capacity of each of an application's two logs.
 const MAX_REFUSALS: usize = 20;
@@ -153,7 +154,7 @@ impl Monitor {
             }
         }
         refusals.retain(|refusal| now < refusal.at + REFUSAL_RETENTION);
-        refusals.sort_by_key(|refusal| Reverse(refusal.at));
+        refusals.compact_sort_by_key(|refusal| Reverse(refusal.at));
         Ok(refusals)
     }
 }

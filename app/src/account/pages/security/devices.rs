@@ -10,6 +10,7 @@ use crate::account::service::Accounts;
 use crate::gate::Gate;
 use crate::i18n::{SLOT, browser_name};
 use crate::oidc::Device;
+use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
@@ -100,7 +101,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     let create = offers_app_passwords.then(|| {
         view! { <ButtonLink label=t!("app-password-create") href=Page::NewAppPassword.path() kind=Kind::Outlined /> }
     });
-    devices.sort_by_key(|device| Some(device.handle) != current);
+    devices.compact_sort_by_key(|device| Some(device.handle) != current);
     let mut rows = Vec::new();
     for device in devices {
         let trust = trusted.extract_if(.., |browser| browser.handle == Some(device.handle)).next();
