@@ -55,7 +55,9 @@ mod tests {
             // Every sequence of `len` keys below 4. The position tells equal keys apart.
             for digits in 0..4_u32.pow(len) {
                 let items: Vec<_> = (0..len).map(|position| (digits / 4_u32.pow(position) % 4, position)).collect();
-                let (mut expected, mut by_key, mut by_cached_key) = (items.clone(), items.clone(), items);
+                let mut expected = items.clone();
+                let mut by_key = items.clone();
+                let mut by_cached_key = items;
                 expected.sort_by_key(|item| item.0);
                 by_key.compact_sort_by_key(|item| item.0);
                 by_cached_key.compact_sort_by_cached_key(|item| item.0);
