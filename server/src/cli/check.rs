@@ -9,6 +9,7 @@ use postern_app::maintenance::{self, StoreState};
 use postern_core::port::Clock as _;
 
 use super::operator::{Connection, Request};
+use crate::cli::output::outln;
 use crate::config::{Config, Mail};
 use crate::listener::Certificate;
 use crate::platform::{SystemClock, SystemEntropy};
@@ -17,9 +18,9 @@ use crate::{mail, store};
 
 /// Prints the effective settings, the results of the checks if `connect` is set, and a verdict.
 pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
-    println!("{}", config.effective());
+    outln!("{}", config.effective());
     if !connect {
-        println!("The configuration is valid. Add --connect to test the store and the mail server.");
+        outln!("The configuration is valid. Add --connect to test the store and the mail server.");
         return Ok(());
     }
     let mut results = vec![("store", probe_store(config).await), ("mail", probe_mail(config).await)];
@@ -30,13 +31,13 @@ pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
     }
     for (subject, result) in &results {
         match result {
-            Ok(summary) => println!("{subject}: {summary}"),
-            Err(error) => println!("{subject}: FAILED: {}", format_error_chain(&**error)),
+            Ok(summary) => outln!("{subject}: {summary}"),
+            Err(error) => outln!("{subject}: FAILED: {}", format_error_chain(&**error)),
         }
     }
     let failed: Vec<_> = results.iter().filter(|(_, result)| result.is_err()).map(|(subject, _)| *subject).collect();
     ensure!(failed.is_empty(), "the configuration is valid, but these checks failed: {}", failed.join(", "));
-    println!("\nThe configuration is valid, and all checks passed.");
+    outln!("\nThe configuration is valid, and all checks passed.");
     Ok(())
 }
 

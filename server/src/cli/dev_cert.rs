@@ -13,6 +13,7 @@ use rcgen::{
 };
 use time::{Duration, OffsetDateTime};
 
+use crate::cli::output::outln;
 use crate::config::CertificateFiles;
 use crate::listener::Certificate;
 use crate::platform::SystemClock;
@@ -36,7 +37,7 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
     let [ca_file, certificate, key] = ["ca.pem", "certificate.pem", "key.pem"].map(|name| folder.join(name));
     let files = CertificateFiles { certificate, key };
     if Certificate::read(&files, host).is_ok_and(|existing| SystemClock.now() + RENEW_BEFORE < existing.not_after) {
-        println!("{} is still valid.", files.certificate.display());
+        outln!("{} is still valid.", files.certificate.display());
         return Ok(());
     }
     if let Some(unknown_file) =
@@ -56,10 +57,10 @@ pub(super) fn run(DevCertArgs { folder, host }: &DevCertArgs) -> Result<()> {
             .and_then(|()| OpenOptions::new().write(true).create_new(true).mode(mode).open(path))
             .and_then(|mut file| file.write_all(pem.as_bytes()))
             .with_context(|| format!("cannot write {}", path.display()))?;
-        println!("Wrote {}.", path.display());
+        outln!("Wrote {}.", path.display());
     }
-    println!("Trust {} in your browser; for Chromium on Linux:", ca_file.display());
-    println!("  certutil -d sql:$HOME/.pki/nssdb -A -t C,, -n postern-dev -i {}", ca_file.display());
+    outln!("Trust {} in your browser; for Chromium on Linux:", ca_file.display());
+    outln!("  certutil -d sql:$HOME/.pki/nssdb -A -t C,, -n postern-dev -i {}", ca_file.display());
     Ok(())
 }
 

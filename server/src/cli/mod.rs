@@ -6,6 +6,7 @@ mod doctor;
 mod health;
 mod init;
 mod operator;
+mod output;
 mod password;
 mod progress;
 mod quorum;
@@ -25,6 +26,7 @@ use clap_complete::Shell;
 use postern_core::model::{EmailAddress, Language};
 use postern_core::port::Clock as _;
 
+use self::output::outln;
 use crate::config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
 use crate::platform::{self, SystemClock, SystemEntropy};
 use crate::telemetry::{Logger, format_error_chain};
@@ -210,7 +212,9 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             clap_mangen::generate_to(definition(), folder)?;
         }
         Command::Completions { shell } => {
-            clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout());
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut definition(), "postern", &mut script);
+            output::print(String::from_utf8(script)?);
         }
         command => {
             if !matches!(command, Command::Serve) {
@@ -247,7 +251,7 @@ async fn run_with_config(command: Command, config: &Config, sources: ConfigSourc
         Command::Doctor(args) => doctor::run(config, args).await,
         Command::SendTestEmail { to, language } => {
             mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;
-            println!("The mail server accepted an email to {to}.");
+            outln!("The mail server accepted an email to {to}.");
             Ok(())
         }
         Command::SetupLink { json } => operator::run(config, Request::SetupLink, json).await,

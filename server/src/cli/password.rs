@@ -7,6 +7,7 @@ use postern_core::model::Secret;
 use postern_core::port::Entropy as _;
 use postern_core::seal::PasswordHash;
 
+use crate::cli::output::outln;
 use crate::platform::SystemEntropy;
 
 /// The minimum length, in characters, of a password that is the only factor (NIST SP 800-63B-4 §3.1.1.2).
@@ -17,7 +18,7 @@ pub(super) fn run() -> Result<()> {
     let stdin = io::stdin();
     let password =
         if stdin.is_terminal() { prompt_twice(rpassword::prompt_password)? } else { read_line(&mut stdin.lock())? };
-    println!("{}", hash_password(&password)?);
+    outln!("{}", hash_password(&password)?);
     Ok(())
 }
 

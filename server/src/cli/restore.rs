@@ -19,6 +19,7 @@ use postern_core::seal::MasterBytes;
 use super::{progress, upgrade};
 use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
+use crate::cli::output::outln;
 use crate::config::Config;
 use crate::process;
 use crate::store::{self, EmbeddedStore, OpenStore};
@@ -66,7 +67,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     let now = platform.clock.now();
     let Some(path) = &args.file else {
         undo_move(&*store::open(config).await?.store(), now).await?;
-        println!("The store can be opened again. Delete the backup that was made with --move.");
+        outln!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
     let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
@@ -82,7 +83,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     }
     if args.check {
         let report = command.plan(snapshot, None).await?.report;
-        println!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
+        outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
         return Ok(());
     }
     let as_of = snapshot.as_of;
@@ -96,7 +97,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     store::chown_files(config)?;
     print_report(&report, as_of, vaults_as_of);
     if args.at.is_some() && !args.discard_newer {
-        println!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
+        outln!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
     }
     Ok(())
 }
@@ -121,14 +122,14 @@ impl Restore<'_> {
             self.require_partial_flag(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
         }
         let Header { created, version, .. } = &header;
-        println!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
+        outln!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
         let as_of = replay.as_of;
         let position = replay.position;
         if position != header.position {
-            println!("the journal continues it until {as_of}");
+            outln!("the journal continues it until {as_of}");
         }
         if replay.is_truncated {
-            println!("the last journal entry is incomplete, as after a crash, and is left out");
+            outln!("the last journal entry is incomplete, as after a crash, and is left out");
         }
         let is_move = header.is_move && position == header.position && !self.args.discard_newer;
         let mut values = replay.apply_to(values);
@@ -198,7 +199,7 @@ impl Restore<'_> {
         }
         plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;
         if old_store.is_some() && !plan.report.used_newer_store {
-            println!(
+            outln!(
                 "the existing store does not continue this backup, or has a newer format: only its deletions of \
                  accounts are kept"
             );
@@ -219,7 +220,7 @@ impl Restore<'_> {
     }
 
     async fn upgrade(&self, replaced: &OpenStore) -> Result<()> {
-        println!("the existing store is from Postern 0.1.0: it is upgraded first, and stays so if the restore fails");
+        outln!("the existing store is from Postern 0.1.0: it is upgraded first, and stays so if the restore fails");
         let converted = upgrade::convert(self.config, replaced, &self.master_keys, None).await;
         converted.map(drop).context("cannot upgrade the existing store; --discard-newer restores without its data")
     }
@@ -276,7 +277,7 @@ impl Restore<'_> {
         let result = async {
             let outcome = self.write(plan, &store::open(&staging).await?, as_of).await?;
             if lock.is_some() {
-                println!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
+                outln!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
             } else if store::exists(self.config) {
                 bail!("a portal was started during the restore: stop it, and use --replace");
             }
@@ -322,32 +323,32 @@ impl Restore<'_> {
 }
 
 fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestamp) {
-    println!("Restored. All users must sign in again.");
+    outln!("Restored. All users must sign in again.");
     if report.is_move {
-        println!(
+        outln!(
             "Recovery codes, app passwords and HOTP counters are unchanged. Delete the backup that was made with --move."
         );
         return;
     }
-    println!("Every enabled account gets an email when the portal starts.");
-    println!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
-    println!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
-    println!("Records that stay deleted: {}", report.deleted_records);
+    outln!("Every enabled account gets an email when the portal starts.");
+    outln!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
+    outln!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
+    outln!("Records that stay deleted: {}", report.deleted_records);
     if report.used_newer_store {
-        println!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
+        outln!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
         if report.accounts_from_backup.is_empty() && report.records_from_backup.is_empty() {
-            println!("API keys and their users were kept too. No revocation in that store was undone.");
+            outln!("API keys and their users were kept too. No revocation in that store was undone.");
             return;
         }
-        println!("Missing or unreadable in the newer store, and taken from the backup:");
+        outln!("Missing or unreadable in the newer store, and taken from the backup:");
         for address in &report.accounts_from_backup {
-            println!("  account {}", address.normalized());
+            outln!("  account {}", address.normalized());
         }
         for (kind, count) in &report.records_from_backup {
-            println!("  {kind} records: {count}");
+            outln!("  {kind} records: {count}");
         }
     }
-    println!(
+    outln!(
         "Accounts taken from the backup: {}. Their recovery codes, app passwords, admin tokens and trusted browsers are \
          revoked.\n\
          For everything taken from the backup, changes after {as_of} are lost:\n\
@@ -362,6 +363,6 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         report.accounts_from_backup.len()
     );
     if !report.used_newer_store {
-        println!("Accounts that were created later are lost, and their addresses are free for sign-up.");
+        outln!("Accounts that were created later are lost, and their addresses are free for sign-up.");
     }
 }

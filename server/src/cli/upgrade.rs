@@ -20,6 +20,7 @@ use serde_json::json;
 use super::progress;
 use crate::app;
 use crate::backup::{BackupFile, Encoder, Header, parent_dir};
+use crate::cli::output::outln;
 use crate::config::Config;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::store::{self, OpenStore};
@@ -48,9 +49,9 @@ pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
     let stage = UpgradeStage::of(&*store.store(), SystemClock.now()).await?;
     if stage == UpgradeStage::Done {
         if prints_json {
-            println!("{}", json!({ "upgraded": false, "backup": null, "problems": [], "excluded": [] }));
+            outln!("{}", json!({ "upgraded": false, "backup": null, "problems": [], "excluded": [] }));
         } else {
-            println!("The store needs no upgrade.");
+            outln!("The store needs no upgrade.");
         }
         return Ok(());
     }
@@ -69,7 +70,7 @@ pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
     drop(spinner);
     if prints_json {
         let backup = backup.map(|path| path.display().to_string());
-        println!("{}", json!({ "upgraded": true, "backup": backup, "problems": problems, "excluded": excluded }));
+        outln!("{}", json!({ "upgraded": true, "backup": backup, "problems": problems, "excluded": excluded }));
     } else {
         print_report(&excluded);
     }
@@ -178,19 +179,19 @@ fn create_backup_dir(dir: &Path) -> io::Result<()> {
 }
 
 fn print_report(excluded: &[ExcludedAccount]) {
-    println!("Upgraded. All users must sign in again, and recovery links must be issued again.");
+    outln!("Upgraded. All users must sign in again, and recovery links must be issued again.");
     if excluded.is_empty() {
         return;
     }
-    println!("New rules exclude these accounts:");
+    outln!("New rules exclude these accounts:");
     for ExcludedAccount { address, has_unproved_address, no_longer_matches } in excluded {
         let address = address.escape_debug();
         if *has_unproved_address {
-            println!("  {address} opens no application until its owner has entered an email code");
+            outln!("  {address} opens no application until its owner has entered an email code");
         }
         if !no_longer_matches.is_empty() {
             let names = no_longer_matches.join(", ");
-            println!("  {address} is a subaddress, and no longer matches its domain in: {}", names.escape_debug());
+            outln!("  {address} is a subaddress, and no longer matches its domain in: {}", names.escape_debug());
         }
     }
 }

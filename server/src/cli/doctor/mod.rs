@@ -22,6 +22,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{check, health, operator};
+use crate::cli::output::outln;
 use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION};
 use crate::listener::{Certificate, parse_hop};
 use crate::middleware::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
@@ -69,7 +70,7 @@ pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
         let objects = findings
             .iter()
             .map(|(subject, (severity, text))| json!({ "subject": subject, "severity": severity, "text": text }));
-        println!("{}", objects.collect::<Value>());
+        outln!("{}", objects.collect::<Value>());
     } else {
         for (subject, (severity, text)) in &findings {
             let label = match severity {
@@ -77,7 +78,7 @@ pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
                 Advice => "ADVICE",
                 Problem => "PROBLEM",
             };
-            println!("{label:<8} {subject}: {text}");
+            outln!("{label:<8} {subject}: {text}");
         }
     }
     ensure!(findings.iter().all(|(_, (severity, _))| *severity != Problem), "some checks failed");

@@ -26,6 +26,7 @@ use self::layout::Layout;
 use self::report::Report;
 use self::tls::Termination;
 use super::{check, examples};
+use crate::cli::output::outln;
 use crate::config::ConfigSources;
 use crate::telemetry::format_error_chain;
 use crate::{platform, store};
@@ -77,9 +78,9 @@ pub(super) fn run(args: &InitArgs, sources: &ConfigSources) -> Result<()> {
     store::install_panic_hook();
     let result = tokio::runtime::Runtime::new()?.block_on(initialise(args, sources));
     match &result {
-        Ok(report) if args.json => println!("{}", json!(report)),
+        Ok(report) if args.json => outln!("{}", json!(report)),
         Ok(report) => report.print(),
-        Err(error) if args.json => println!("{}", json!({ "error": format_error_chain(&**error) })),
+        Err(error) if args.json => outln!("{}", json!({ "error": format_error_chain(&**error) })),
         Err(_) => {}
     }
     result.map(drop)

@@ -8,6 +8,7 @@ use tokio::net::lookup_host;
 
 use super::layout::Layout;
 use super::tls::Termination;
+use crate::cli::output::outln;
 use crate::cli::quote_for_shell;
 use crate::config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
 use crate::listener::bind;
@@ -56,17 +57,17 @@ impl Report {
         for warning in &self.warnings {
             eprintln!("postern: warning: {warning}");
         }
-        println!("\nWrote {}.\n", self.config_file.display());
+        outln!("\nWrote {}.\n", self.config_file.display());
         let age = if self.is_master_key_new { "new" } else { "existing" };
-        println!("The {age} master key is in {}.", self.master_key_file.display());
-        println!("Keep a copy in a safe place, separately from your backups. Without it, all data is lost.\n");
+        outln!("The {age} master key is in {}.", self.master_key_file.display());
+        outln!("Keep a copy in a safe place, separately from your backups. Without it, all data is lost.\n");
         if let Some(target) = &self.proxy_target {
-            println!("Your reverse proxy must forward {} to {target},", self.public_origin);
-            println!("keep the Host header, and set X-Forwarded-For.\n");
+            outln!("Your reverse proxy must forward {} to {target},", self.public_origin);
+            outln!("keep the Host header, and set X-Forwarded-For.\n");
         }
         let [start, setup_link] = &self.next_commands;
-        println!("Next, start Postern and get the link that creates the first administrator:\n");
-        println!("  {start}\n  {setup_link}");
+        outln!("Next, start Postern and get the link that creates the first administrator:\n");
+        outln!("  {start}\n  {setup_link}");
     }
 }
 

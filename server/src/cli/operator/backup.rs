@@ -11,6 +11,7 @@ use postern_core::port::Clock as _;
 use super::client::{self, Connection};
 use super::protocol::{Reply, Request};
 use crate::backup::{BackupFile, write_file};
+use crate::cli::output::outln;
 use crate::cli::progress;
 use crate::config::Config;
 use crate::platform::SystemClock;
@@ -45,9 +46,9 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
     let path = file.finish()?;
     drop(spinner);
     if is_move {
-        println!("The source store is marked as moved and can no longer be opened.");
+        outln!("The source store is marked as moved and can no longer be opened.");
     }
-    println!("{}: {values} values", path.display());
+    outln!("{}: {values} values", path.display());
     Ok(())
 }
 

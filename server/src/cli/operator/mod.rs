@@ -38,6 +38,7 @@ use self::protocol::{
 pub(super) use self::socket::listen;
 use self::transfer::{ClientCredentials, ImportArgs};
 use super::{examples, progress};
+use crate::cli::output::outln;
 use crate::config::Config;
 
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
@@ -137,7 +138,7 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
 fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
     match result {
         Err(error) if as_json && error.is::<Failure>() => {
-            println!("{}", json!({ "error": error.to_string() }));
+            outln!("{}", json!({ "error": error.to_string() }));
             bail!("the command failed");
         }
         output => {

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 
 use super::apps::{AppsCommand, GroupsCommand};
 use crate::cli::examples;
+use crate::cli::output::{self, outln};
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
@@ -524,7 +525,7 @@ impl Output {
     }
 
     pub(super) fn print(&self, as_json: bool) {
-        if as_json { println!("{}", self.json) } else { print!("{}", self.text) }
+        if as_json { outln!("{}", self.json) } else { output::print(&self.text) }
     }
 }
 

@@ -22,6 +22,7 @@ use serde_json::{Value, json};
 pub use self::args::QuorumArgs;
 use self::args::{AskArgs, DealArgs, DrillCommand, JoinArgs, QuorumCommand, RequesterArgs};
 use self::client::{PortalClient, Problem};
+use crate::cli::output::outln;
 use crate::config::{Config, ConfigSources, PublicOrigin};
 use crate::platform::SystemEntropy;
 
@@ -42,11 +43,11 @@ struct CommandOutput {
 pub fn run(args: &QuorumArgs, sources: &ConfigSources) -> Result<()> {
     let result = dispatch(&args.command, || PortalClient::new(origin(args.portal.as_deref(), sources)?));
     match &result {
-        Ok(CommandOutput { json, .. }) if args.json => println!("{json}"),
-        Ok(CommandOutput { text, .. }) => println!("{text}"),
+        Ok(CommandOutput { json, .. }) if args.json => outln!("{json}"),
+        Ok(CommandOutput { text, .. }) => outln!("{text}"),
         Err(error) if args.json => match error.downcast_ref() {
-            Some(Problem { kind, detail }) => println!("{}", json!({ "error": detail, "type": kind })),
-            None => println!("{}", json!({ "error": format!("{error:#}") })),
+            Some(Problem { kind, detail }) => outln!("{}", json!({ "error": detail, "type": kind })),
+            None => outln!("{}", json!({ "error": format!("{error:#}") })),
         },
         Err(_) => {}
     }

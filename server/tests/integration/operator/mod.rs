@@ -114,6 +114,19 @@ async fn account_commands_work_on_redis_while_no_portal_runs() {
 }
 
 #[tokio::test]
+async fn closed_pipe_is_no_error() {
+    let postern = Postern::embedded().await.with_account().await;
+    for args in
+        [&["accounts", "list", "--json"][..], &["accounts", "list"], &["check-config"], &["completions", "bash"]]
+    {
+        let (reader, writer) = std::io::pipe().expect("a pipe");
+        drop(reader);
+        let output = postern.process.command(args).stdout(writer).output().expect("the binary is built");
+        assert!(output.status.success(), "{args:?}: {output:?}");
+    }
+}
+
+#[tokio::test]
 async fn socket_is_owner_only_and_removed_at_shutdown() {
     let mut postern = Postern::embedded().await.with_account().await.running();
     let mode = std::fs::metadata(postern.socket()).expect("a socket").permissions().mode();
