@@ -399,7 +399,12 @@ pub(crate) async fn open_services_on_store(
     store: &OpenStore,
     keys: &[MasterBytes],
 ) -> Result<Arc<Services>> {
-    open_services(config, store, &Platform::default(), keys, Arc::default()).await
+    let services = open_services(config, store, &Platform::default(), keys, Arc::default()).await?;
+    // A command can bring real accounts into a store that the portal has not served yet.
+    if !config.is_demo() {
+        services.maintenance.claim_store().await?;
+    }
+    Ok(services)
 }
 
 fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {

@@ -2,7 +2,7 @@
 //! email codes, and may know the second factors of the sample company.
 //!
 //! A store gets at most one of two markers, and keeps it: the demo's when the sample company is created, and the
-//! portal's when a real portal first serves it.
+//! portal's when a real portal or one of its commands first opens it, or when it is converted from version 0.1.0.
 
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::Timestamp;
@@ -51,7 +51,7 @@ pub async fn check_not_demo(store: &dyn Store, now: Timestamp) -> Result<(), Ope
 ///
 /// # Errors
 ///
-/// [`OpenError::UsedByPortal`] if a real portal has served the store.
+/// [`OpenError::UsedByPortal`] if the store is marked as a real portal's.
 pub async fn check_not_portal(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
     match store.load(&tables::portal_marker(), now).await? {
         Some(_) => Err(OpenError::UsedByPortal),

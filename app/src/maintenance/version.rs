@@ -56,7 +56,7 @@ pub enum OpenError {
     )]
     UsedByDemo,
     #[error(
-        "smtp.url is not set, so Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config), or give the demo a new data_dir (with Redis, also a new redis.prefix)"
+        "smtp.url is not set, so Postern would run as a demo, which lets anybody administer it, but the store is that of a real portal: set smtp.url (check --config), or give the demo a new data_dir (with Redis, also a new redis.prefix). Every store from 0.1.0 counts as that of a real portal"
     )]
     UsedByPortal,
 }

@@ -17,6 +17,7 @@ use super::output::Output;
 use super::tables::{Kind, kind_of};
 use crate::backend::portal_key;
 use crate::maintenance::open::lookup_key;
+use crate::maintenance::tables::portal_marker;
 use crate::maintenance::version::{OpenError, PREVIOUS_STORE_VERSION};
 use crate::users;
 
@@ -107,6 +108,9 @@ impl Converter {
                 output.relocate(value, to.clone());
             }
         }
+        // Version 0.1.0 did not record whether it ran as a demo. The settings of the converting command cannot tell either,
+        // because root may run it without those of the service.
+        output.put(&portal_marker().untyped(), &(), None)?;
         Ok(Conversion { values: output.values, problems: output.problems })
     }
 

@@ -42,6 +42,37 @@ fn demo_refuses_a_store_that_a_real_portal_has_served_and_says_what_to_do() {
     }
 }
 
+fn assert_demo_is_refused(postern: &Postern) {
+    let (status, output) = postern.run(&["check-config", "--connect"], &[], &[]);
+    assert!(status == 1 && output.contains("that of a real portal"), "{output}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_refuses_a_store_that_a_command_of_a_real_portal_has_opened() {
+    for postern in [Postern::without_store(), Postern::redis()] {
+        drop(postern.services().await);
+        let (status, output) = postern.run(&["accounts", "invite", ADA], &REAL_PORTAL, &[]);
+        assert_eq!(status, 0, "{output}");
+        assert_demo_is_refused(&postern);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_refuses_an_unmarked_backup_once_a_real_portal_has_restored_it() {
+    let source = Postern::without_store().with_account().await;
+    let file = source.process.data_dir().join("unmarked.backup");
+    let file = file.to_str().expect("a path");
+    for command in [["backup", file], ["check-config", "--connect"]] {
+        let (status, output) = source.run(&command, &[], &[]);
+        assert_eq!(status, 0, "{output}");
+    }
+    for target in [Postern::without_store(), Postern::redis()] {
+        let (status, output) = target.run(&["restore", file], &REAL_PORTAL, &[]);
+        assert_eq!(status, 0, "{output}");
+        assert_demo_is_refused(&target);
+    }
+}
+
 #[test]
 fn demo_stops_when_a_real_portal_joins_it_on_redis() {
     let mut demo = Postern::redis().running();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{BufRead as _, BufReader};
 use std::path::PathBuf;
-use std::process::Stdio;
+use std::process::{Output, Stdio};
 use std::sync::Arc;
 
 use postern_app::maintenance::{Converter, OpenError, Upgrade, UpgradeError, UpgradeStage, check};
@@ -69,6 +69,31 @@ async fn old_store_is_refused_unchanged_with_the_name_of_the_command() {
             assert!(message.contains("`postern upgrade`"), "{message}");
         }
         assert_eq!(contents(&*portal.process.store().await, time(UPGRADED_AT)).await, before);
+    }
+}
+
+/// Runs a command without the portal's origin and mail server, so with the settings of a demo.
+fn run_as_demo(portal: &Portal, args: &[&str]) -> Output {
+    let mut command = portal.process.command(args);
+    for name in ["POSTERN_PUBLIC_ORIGIN", "POSTERN_SMTP_URL", "POSTERN_MAIL_FROM", "POSTERN_RADIUS_ADDRESS"] {
+        command.env_remove(name);
+    }
+    command.output().expect("the binary is built")
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_refuses_an_old_store_even_if_it_was_upgraded_or_restored_without_a_mail_server() {
+    for folder in both_stores() {
+        let upgraded = Portal::with_store_of(&folder).await;
+        let restored = Portal::empty(&folder, StoreKind::Embedded).await;
+        restored.unpack(&folder, EARLIER_BACKUP);
+        for (portal, args) in [(upgraded, &["upgrade"][..]), (restored, &["restore", EARLIER_BACKUP])] {
+            let converted = run_as_demo(&portal, args);
+            assert!(converted.status.success(), "{converted:?}");
+            let checked = run_as_demo(&portal, &["check-config", "--connect"]);
+            let output = String::from_utf8([checked.stdout, checked.stderr].concat()).expect("text");
+            assert!(!checked.status.success() && output.contains("that of a real portal"), "{args:?}: {output}");
+        }
     }
 }
 
