@@ -2488,6 +2488,7 @@ directory-problem-duplicate-id = Ein anderer Eintrag hat dieselbe ID, deshalb we
 directory-problem-too-many-groups = Ein Konto kann höchstens in 32 Gruppen sein, deshalb fehlen einige. Ordnen Sie in ldap.groups weniger Gruppen zu.
 directory-problem-no-address = Der Eintrag hat keine gültige E-Mail-Adresse. Tragen Sie eine ein, prüfen Sie, ob ldap.bind_dn mail lesen darf, oder schließen Sie den Eintrag mit ldap.user_filter aus.
 directory-problem-invalid-name = Der Name ist zu lang oder enthält unzulässige Zeichen und wird deshalb nicht verwendet.
+directory-problem-different-user-name = Der Benutzername in Postern weicht von uid oder sAMAccountName des Eintrags ab. Eine RADIUS-Anmeldung mit dem Namen des Eintrags schlägt fehl oder prüft den Code einer anderen Person. Benennen Sie den Eintrag um oder laden Sie die Person vor ihrer ersten Anmeldung erneut mit dem Benutzernamen des Eintrags ein.
 admin-refusal-test-email-failed = Die Test-E-Mail wurde nicht gesendet: { $reply }
 admin-refusal-too-many-test-emails = Sie haben zu viele Test-E-Mails gesendet. Nächster Versuch: { $time }.
 admin-refusal-too-many-emails = Zu viele Einladungen oder Erinnerungen für dieses Postfach. Nächster Versuch: { $time }.
@@ -3419,7 +3420,7 @@ console-directory-entries =
        *[other] { $number } Einträge
     }
 console-directory-conflicts = Konflikte
-console-directory-problems = Übersprungene Einträge
+console-directory-problems = Einträge mit Problemen
 console-directory-proposals = Vorgeschlagene Adressen
     .text = Ein Konto behält seine Adresse, bis die Person die neue bestätigt oder ein Administrator das auf der Seite der Person tut.
 console-directory-link = Eintrag verknüpfen

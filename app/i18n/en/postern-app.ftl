@@ -2501,6 +2501,7 @@ directory-problem-duplicate-id = Another entry has the same ID, so both are skip
 directory-problem-too-many-groups = An account can be in 32 groups at most, so some are left out. Map fewer groups in ldap.groups.
 directory-problem-no-address = The entry has no valid email address. Add one, check that ldap.bind_dn may read mail, or leave the entry out with ldap.user_filter.
 directory-problem-invalid-name = The name is too long or has characters that are not allowed, so it is not used.
+directory-problem-different-user-name = The user name in Postern differs from the entry’s uid or sAMAccountName. A RADIUS login under the entry’s name fails, or checks another person’s code. Rename the entry or, before the first sign-in, invite the person again with the entry’s user name.
 admin-refusal-test-email-failed = The test email was not sent: { $reply }
 admin-refusal-too-many-test-emails = You have sent too many test emails. Next attempt: { $time }.
 admin-refusal-too-many-emails = Too many invitations or reminders for this mailbox. Next attempt: { $time }.
@@ -3433,7 +3434,7 @@ console-directory-entries =
        *[other] { $number } entries
     }
 console-directory-conflicts = Conflicts
-console-directory-problems = Skipped entries
+console-directory-problems = Entries with problems
 console-directory-proposals = Proposed addresses
     .text = An account keeps its address until its owner confirms the new one, or an administrator does on the person’s page.
 console-directory-link = Link entry

@@ -2500,6 +2500,7 @@ directory-problem-duplicate-id = Une autre entrée a le même identifiant, les d
 directory-problem-too-many-groups = Un compte peut appartenir à 32 groupes au plus, certains sont donc omis. Associez moins de groupes dans ldap.groups.
 directory-problem-no-address = L’entrée n’a pas d’adresse e-mail valide. Ajoutez-en une, vérifiez que ldap.bind_dn peut lire mail, ou excluez l’entrée avec ldap.user_filter.
 directory-problem-invalid-name = Le nom est trop long ou contient des caractères non autorisés, il n’est donc pas utilisé.
+directory-problem-different-user-name = Le nom d’utilisateur dans Postern diffère de l’uid ou du sAMAccountName de l’entrée. Une connexion RADIUS sous le nom de l’entrée échoue, ou vérifie le code d’une autre personne. Renommez l’entrée ou, avant sa première connexion, invitez de nouveau la personne avec le nom d’utilisateur de l’entrée.
 admin-refusal-test-email-failed = L’e-mail de test n’a pas été envoyé : { $reply }
 admin-refusal-too-many-test-emails = Vous avez envoyé trop d’e-mails de test. Prochain essai : { $time }.
 admin-refusal-too-many-emails = Trop d’invitations ou de rappels pour cette boîte aux lettres. Prochain essai : { $time }.
@@ -3432,7 +3433,7 @@ console-directory-entries =
        *[other] { $number } entrées
     }
 console-directory-conflicts = Conflits
-console-directory-problems = Entrées ignorées
+console-directory-problems = Entrées posant problème
 console-directory-proposals = Adresses proposées
     .text = Un compte garde son adresse jusqu’à ce que la personne confirme la nouvelle, ou qu’un administrateur le fasse sur la page de cette personne.
 console-directory-link = Lier l’entrée

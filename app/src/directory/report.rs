@@ -205,7 +205,7 @@ impl ConflictKind {
     }
 }
 
-/// An entry that was skipped, wholly or in part. It still counts as present.
+/// An entry that was skipped, wholly or in part, or that its account differs from. It still counts as present.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[schema(as = DirectoryProblem)]
 pub struct EntryProblem {
@@ -232,6 +232,8 @@ pub enum EntryProblemKind {
     NoAddress,
     /// The name is not used.
     InvalidName,
+    /// The account has, or will get, another user name than the entry. It follows the entry all the same.
+    DifferentUserName,
 }
 
 impl EntryProblemKind {
@@ -245,6 +247,7 @@ impl EntryProblemKind {
             Self::TooManyGroups => t!("directory-problem-too-many-groups"),
             Self::NoAddress => t!("directory-problem-no-address"),
             Self::InvalidName => t!("directory-problem-invalid-name"),
+            Self::DifferentUserName => t!("directory-problem-different-user-name"),
         }
     }
 }

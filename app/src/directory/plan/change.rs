@@ -16,6 +16,7 @@ pub(crate) struct KnownAccount {
     pub id: UserId,
     /// Normalised.
     pub address: String,
+    pub user_name: String,
     /// In lower case.
     pub display_name: Option<String>,
     /// Whether the account has signed in, and has an address that it has not verified.

@@ -3,7 +3,7 @@
 use std::collections::hash_map::Entry as Slot;
 use std::collections::{HashMap, HashSet};
 
-use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp};
+use postern_core::model::{EmailAddress, GroupName, Language, SourceEntry, Timestamp, UserName};
 
 use super::change::KnownAccount;
 use crate::directory::reader::Entry;
@@ -62,6 +62,17 @@ impl CheckedEntry {
     /// Returns the account's address if the entry has it, and otherwise the entry's first.
     pub fn address_for(&self, account: &KnownAccount) -> Option<&EmailAddress> {
         self.addresses.iter().find(|address| address.normalized() == account.address).or(self.addresses.first())
+    }
+
+    /// Returns whether the entry has a user name other than `name`, ignoring case.
+    pub fn has_other_user_name(&self, name: &str) -> bool {
+        self.user_name.as_ref().is_some_and(|own| !own.eq_ignore_ascii_case(name))
+    }
+
+    /// Returns whether a new account cannot get the entry's user name, because it is invalid, privileged or `taken`.
+    pub fn has_unavailable_user_name(&self, taken: &HashSet<&str>) -> bool {
+        let closest = self.user_name.as_ref().map(|name| UserName::derive_from(name, None));
+        closest.is_some_and(|name| self.has_other_user_name(name.as_str()) || taken.contains(name.as_str()))
     }
 
     pub fn person(&self, account: Option<&KnownAccount>) -> Person {

@@ -64,8 +64,9 @@ pub(crate) fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a>
     let mut plan =
         Plan { new_groups: situation.missing_groups.clone(), problems: entries.problems.clone(), ..Plan::default() };
     let matcher = Matcher::new(entries, situation);
+    let user_names = situation.accounts.iter().map(|account| account.user_name.as_str()).collect();
     for entry in entries.unlinked(situation.accounts) {
-        plan.admit(entry, &matcher, situation.now);
+        plan.admit(entry, &matcher, &user_names, situation.now);
     }
     let adopted = plan.changes.iter().filter_map(|change| change.account);
     let adopted: HashSet<UserId> = adopted.map(|account| account.id).collect();
@@ -81,8 +82,8 @@ pub(crate) fn plan<'a>(entries: &Entries, situation: &Situation<'a>) -> Plan<'a>
 }
 
 impl<'a> Plan<'a> {
-    /// Plans for an entry that no account follows.
-    fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, now: Timestamp) {
+    /// Plans for an entry that no account follows. `user_names` are those of all accounts.
+    fn admit(&mut self, entry: &CheckedEntry, matcher: &Matcher<'a, '_>, user_names: &HashSet<&str>, now: Timestamp) {
         match matcher.decide(entry) {
             Decision::Ignore => {}
             Decision::NoAddress => self.add_problem(EntryProblemKind::NoAddress, entry, None),
@@ -92,6 +93,9 @@ impl<'a> Plan<'a> {
                 self.conflicts.push(Conflict { kind, person });
             }
             Decision::Link { address, account, is_resolution } => {
+                if account.is_none() && entry.has_unavailable_user_name(user_names) {
+                    self.add_problem(EntryProblemKind::DifferentUserName, entry, None);
+                }
                 let after = self.source_entry(entry, Some(address), account, now);
                 let user_name = entry.user_name.clone();
                 self.changes.push(Change { account, after, user_name, language: entry.language, is_resolution });
@@ -127,10 +131,12 @@ impl<'a> Plan<'a> {
     ) -> SourceEntry<GroupName> {
         let is_enabled = entry.is_enabled(now);
         let groups = groups_within_limit(&entry.groups, account);
+        let has_other_user_name = account.is_some_and(|account| entry.has_other_user_name(&account.user_name));
         let problems = [
             (EntryProblemKind::NoAddress, address.is_none()),
             (EntryProblemKind::InvalidName, entry.has_invalid_name),
             (EntryProblemKind::TooManyGroups, groups.len() < entry.groups.len()),
+            (EntryProblemKind::DifferentUserName, has_other_user_name),
         ];
         for (kind, applies) in problems {
             if applies && is_enabled {

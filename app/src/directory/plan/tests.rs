@@ -38,6 +38,7 @@ fn local(name: &str) -> KnownAccount {
     KnownAccount {
         id: id.into(),
         address: address(name),
+        user_name: name.to_owned(),
         display_name: None,
         has_unverified_address: false,
         has_role: false,
@@ -159,6 +160,30 @@ fn deleting_the_address_or_spoiling_the_name_does_not_keep_access() {
     assert_eq!(case.report().changes[0].leaves, ["staff"]);
     assert_eq!(case.problems(), [EntryProblemKind::NoAddress, EntryProblemKind::InvalidName]);
     assert_eq!(Case::new([Entry { is_disabled: true, ..spoilt }], [linked("eve")]).changes(), [ChangeKind::Disable]);
+}
+
+#[test]
+fn account_with_another_user_name_is_reported_and_still_follows_its_entry() {
+    let adoption = Case::new([impostor("djones", "dan")], [local("dan")]);
+    assert_eq!(adoption.problems(), [EntryProblemKind::DifferentUserName]);
+    assert_eq!([adoption.changes(), adoption.waiting()].concat(), [ChangeKind::Adopt]);
+
+    let mover = |name: &str| Entry { user_name: Some(name.to_owned()), groups: Vec::new(), ..entry("dan") };
+    let renamed = Case::new([mover("djones")], [linked("dan")]);
+    assert_eq!(renamed.problems(), [EntryProblemKind::DifferentUserName]);
+    assert_eq!(renamed.changes(), [ChangeKind::Update]);
+    assert_eq!(Case::new([mover("Dan")], [linked("dan")]).problems(), []);
+    assert_eq!(Case::new([Entry { is_disabled: true, ..mover("djones") }], [linked("dan")]).problems(), []);
+}
+
+#[test]
+fn joiner_who_cannot_get_the_user_name_of_the_entry_is_reported_and_still_joins() {
+    for name in ["Dan", "anna-maria.schneiderlang", "O'Brien", "root"] {
+        let case = Case::new([impostor(name, "joiner")], [local("dan")]);
+        assert_eq!(case.problems(), [EntryProblemKind::DifferentUserName], "{name}");
+        assert_eq!(case.changes(), [ChangeKind::Create], "{name}");
+    }
+    assert_eq!(Case::new([impostor("Eve", "joiner")], [local("dan")]).problems(), []);
 }
 
 #[test]

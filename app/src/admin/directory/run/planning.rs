@@ -17,6 +17,7 @@ impl DirectoryRun {
             accounts.push(KnownAccount {
                 id,
                 address: row.addresses.first().cloned().unwrap_or_default(),
+                user_name: row.user_name.clone(),
                 display_name: row.display_name.clone(),
                 has_unverified_address: row.has_unverified_address,
                 has_role: row.has_role,

@@ -25,7 +25,7 @@ pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool, progr
         section(applied_label(report), changes(&report.changes)),
         section("Waiting for a confirmation", changes(&report.waiting)),
         section("Conflicts", report.conflicts.iter().flat_map(|it| conflict(it, program)).collect()),
-        section("Skipped, wholly or in part", problems(&report.problems)),
+        section("Problems", problems(&report.problems)),
         section("Proposed addresses", report.proposals.iter().flat_map(|it| proposal(it, program)).collect()),
         next_step(report, program),
     ];
@@ -79,7 +79,7 @@ fn counts(report: &Report, invites: bool, program: &str) -> Vec<String> {
         format!("{}: {}.", applied_label(report), change_counts(counts.changes)),
         format!("Waiting for a confirmation: {}.", change_counts(counts.waiting)),
         format!(
-            "Conflicts: {}. Skipped: {}. Proposed addresses: {}.",
+            "Conflicts: {}. Problems: {}. Proposed addresses: {}.",
             counts.conflicts, counts.problems, counts.proposals
         ),
     ];
@@ -138,7 +138,7 @@ fn change(change: &PlannedChange) -> String {
         change.is_disabled.then(|| "disabled in the directory".to_owned()),
         (!change.leaves.is_empty()).then(|| format!("leaves {}", list(&change.leaves))),
         (!change.joins.is_empty()).then(|| format!("joins {}", list(&change.joins))),
-        change.person.name.as_ref().filter(|_| change.is_renamed).map(|name| format!("is renamed to {name}")),
+        change.person.name.as_ref().filter(|_| change.is_renamed).map(|name| format!("gets the display name {name}")),
         change.proposed_address.as_ref().map(|address| format!("{address} is proposed")),
     ];
     let effects: Vec<_> = effects.into_iter().flatten().collect();

@@ -68,7 +68,7 @@ fn to_review(Report { counts, .. }: &Report, program: &str) -> Option<String> {
     let items = [
         ("changes that wait", counts.waiting.total()),
         ("conflicts", counts.conflicts),
-        ("skipped entries", counts.problems),
+        ("problems", counts.problems),
         ("proposed addresses", counts.proposals),
     ];
     let items = items.into_iter().filter(|(_, count)| *count > 0);

@@ -102,7 +102,7 @@ fn report_has_counts_then_lists_then_the_command_that_confirms() {
 Read 9 entries: 9 with an id, 8 with an address, 1 disabled.
 Applied: create 1.
 Waiting for a confirmation: disable 1, update 1.
-Conflicts: 1. Skipped: 1. Proposed addresses: 1.
+Conflicts: 1. Problems: 1. Proposed addresses: 1.
 Each new account is emailed an invitation (ldap.invite).
 
 Applied:
@@ -110,14 +110,14 @@ Applied:
 
 Waiting for a confirmation:
   disable  ada@example.org (uid=ada): no longer found
-  update   bob@example.org (uid=bob): leaves sales; is renamed to bob
+  update   bob@example.org (uid=bob): leaves sales; gets the display name bob
 
 Conflicts:
   dee@example.org (uid=dee)
     {conflict}
     postern directory link id-dee dee@example.org
 
-Skipped, wholly or in part:
+Problems:
   {problem}
     uid=eve
 
