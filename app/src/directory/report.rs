@@ -262,6 +262,11 @@ pub struct Proposal {
 }
 
 impl Report {
+    /// Returns the leaver who stays enabled as the last administrator, if there is one.
+    pub fn enabled_leaver(&self) -> Option<&EntryProblem> {
+        self.problems.iter().find(|problem| problem.kind == EntryProblemKind::LastAdministrator)
+    }
+
     /// Sets `counts` from the lists.
     pub(super) fn count(&mut self) {
         self.counts = Counts {

@@ -1,6 +1,6 @@
 //! The checks of the directory. Reading it here is no run: it takes no lease, and is not recorded.
 
-use postern_app::directory::{DirectoryReader as _, Health, ReadSummary};
+use postern_app::directory::{DirectoryReader as _, EntryProblem, Health, ReadSummary};
 use postern_core::port::Clock as _;
 
 use super::Finding;
@@ -55,7 +55,10 @@ fn check_runs(summary: &DirectorySummary, is_configured: bool) -> Option<Finding
                 Health::NotConfirmed => Advice,
                 Health::Held | Health::Failing | Health::Overdue => Problem,
             };
-            Some((severity, health_text(status, program)))
+            Some(match &summary.enabled_leaver {
+                Some(leaver) if severity != Problem => (Problem, leaver_text(leaver)),
+                _ => (severity, health_text(status, program)),
+            })
         }
         None if is_configured => Some((Problem, "the portal was started without ldap.url; restart it".to_owned())),
         None if summary.linked_accounts > 0 => {
@@ -70,11 +73,41 @@ fn check_runs(summary: &DirectorySummary, is_configured: bool) -> Option<Finding
     }
 }
 
+fn leaver_text(EntryProblem { kind, person }: &EntryProblem) -> String {
+    format!("{}: {}", person.address.as_ref().unwrap_or(&person.dn).escape_debug(), kind.message())
+}
+
 #[cfg(test)]
 mod tests {
-    use postern_app::directory::DirectoryStatus;
+    use postern_app::directory::{DirectoryStatus, EntryProblemKind, Person};
 
     use super::*;
+
+    fn summary(health: Health) -> DirectorySummary {
+        let status = DirectoryStatus {
+            url: String::new(),
+            interval_secs: 900,
+            invites: false,
+            health,
+            hold: None,
+            consecutive_failures: 0,
+            last_success_at: None,
+            next_run_at: String::new(),
+            running: None,
+            runs: Vec::new(),
+        };
+        DirectorySummary { status: Some(status), linked_accounts: 1, enabled_leaver: None }
+    }
+
+    #[test]
+    fn leaver_who_stays_enabled_as_the_last_administrator_is_a_problem() {
+        let person = Person { address: Some("boss@example.org".to_owned()), ..Person::default() };
+        let enabled_leaver = Some(EntryProblem { kind: EntryProblemKind::LastAdministrator, person });
+        let (severity, text) =
+            check_runs(&DirectorySummary { enabled_leaver, ..summary(Health::Ok) }, true).expect("a finding");
+        assert_eq!(severity, Problem);
+        assert!(text.starts_with("boss@example.org: ") && text.contains("Grant the role"), "{text}");
+    }
 
     #[test]
     fn runs_that_leave_leavers_with_access_are_a_problem() {
@@ -85,19 +118,7 @@ mod tests {
             (Health::Failing, Problem, "directory test"),
             (Health::Overdue, Problem, "ldap.every"),
         ] {
-            let status = DirectoryStatus {
-                url: String::new(),
-                interval_secs: 900,
-                invites: false,
-                health,
-                hold: None,
-                consecutive_failures: 0,
-                last_success_at: None,
-                next_run_at: String::new(),
-                running: None,
-                runs: Vec::new(),
-            };
-            let finding = check_runs(&DirectorySummary { status: Some(status), linked_accounts: 1 }, true);
+            let finding = check_runs(&summary(health), true);
             assert!(finding.as_ref().is_some_and(|it| it.0 == severity && it.1.contains(advice)), "{finding:?}");
         }
     }
@@ -105,7 +126,8 @@ mod tests {
     #[test]
     fn portal_without_a_directory_is_mentioned_only_if_it_should_have_one() {
         let severity = |linked_accounts, is_configured| {
-            check_runs(&DirectorySummary { status: None, linked_accounts }, is_configured).map(|finding| finding.0)
+            check_runs(&DirectorySummary { status: None, linked_accounts, enabled_leaver: None }, is_configured)
+                .map(|finding| finding.0)
         };
         assert_eq!([severity(0, false), severity(2, false), severity(0, true)], [None, Some(Advice), Some(Problem)]);
     }

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use clap::{Args, Subcommand};
 use postern_app::admin::{AccountSummary, DirectoryRequest, RunResult};
 use postern_app::clients::{PortableClient, PortableUser};
-use postern_app::directory::{DirectoryStatus, Progress};
+use postern_app::directory::{DirectoryStatus, EntryProblem, Progress};
 use postern_app::ui::decode_text;
 use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
 use serde::{Deserialize, Serialize};
@@ -486,6 +486,8 @@ pub struct DirectorySummary {
     /// `None` if the process that has the store has no directory.
     pub status: Option<DirectoryStatus>,
     pub linked_accounts: usize,
+    /// The leaver whom the latest run has left enabled as the last administrator.
+    pub enabled_leaver: Option<EntryProblem>,
 }
 
 /// One of the replies to a request. The last one is `Done` or `Failed`.

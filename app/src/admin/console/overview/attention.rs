@@ -12,7 +12,7 @@ use crate::admin::console::directory::{Directory, health_problem};
 use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
 use crate::admin::status_api::BackupStatus;
-use crate::directory::{self, EntryProblemKind};
+use crate::directory;
 use crate::i18n::{self, Message};
 use crate::ui::prelude::*;
 use crate::users::AccountStatus;
@@ -91,7 +91,7 @@ fn directory_health(directory: &Directory) -> Option<Problem> {
 }
 
 fn leaver_with_access(report: &directory::Report) -> Option<Problem> {
-    let problem = report.problems.iter().find(|problem| problem.kind == EntryProblemKind::LastAdministrator)?;
+    let problem = report.enabled_leaver()?;
     let message = Message::new(t!("console-directory-attention", "last-administrator"), problem.kind.message());
     Some(directory_problem(Tone::Negative, message))
 }

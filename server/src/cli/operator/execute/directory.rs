@@ -54,7 +54,10 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 
 /// Returns a [`DirectorySummary`].
 pub async fn summarize(admin: &AdminService) -> admin::Result<Output> {
-    let summary =
-        DirectorySummary { status: admin.directory_status().await?, linked_accounts: admin.linked_accounts().await? };
+    let summary = DirectorySummary {
+        status: admin.directory_status().await?,
+        linked_accounts: admin.linked_accounts().await?,
+        enabled_leaver: admin.directory_report().await?.and_then(|report| report.enabled_leaver().cloned()),
+    };
     Ok(Output { json: json!(summary), ..Output::done() })
 }
