@@ -81,8 +81,8 @@ enum EarlierGroups {
 
 impl AdminService {
     /// Creates an invited account and emails its invitation, which admits the person even if sign-up is closed. Somebody
-    /// who was invited before gets a new one, and keeps their names unless `invitee` has others. Their groups are replaced
-    /// if `invitee` has any. Groups that do not exist are created, and the result names them.
+    /// who was invited before gets a new one, and keeps their names and language unless `invitee` has others. Their
+    /// groups are replaced if `invitee` has any. Groups that do not exist are created, and the result names them.
     ///
     /// # Errors
     ///
@@ -93,9 +93,9 @@ impl AdminService {
         Ok(self.commit_invitation(&invitee, EarlierGroups::KeepUnlessGiven).await?.invitation)
     }
 
-    /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default.
-    /// Nothing is written unless all rows are valid, and then each person is one commit. People who have signed in or
-    /// have this very invitation are skipped, so repeating an interrupted import completes it.
+    /// Invites the people in a CSV file. `groups` are added to those of each row, and `language` is the default for
+    /// new accounts. Nothing is written unless all rows are valid, and then each person is one commit. People who have
+    /// signed in or have this very invitation are skipped, so repeating an interrupted import completes it.
     ///
     /// # Errors
     ///
@@ -355,7 +355,7 @@ impl AdminService {
             return Err(AdminRefusal::NameFromDirectory.into());
         }
         account.display_name = invitee.display_name.clone().or(account.display_name.take());
-        account.language = invitee.language;
+        account.language = invitee.language.unwrap_or(account.language);
         let is_newly_vouched_for = self.has(ManageAccounts)
             && account.directory.is_none()
             && account.invitation.is_some_and(|earlier| !earlier.is_from_administrator);
@@ -369,7 +369,7 @@ impl AdminService {
         let id = self.backend.entropy.id();
         let user_name = self.user_name_for(tx, id, invitee).await?;
         let mut edit = self.users.create(tx, id);
-        edit.user.account = Some(Account::new(user_name, invitee.language, tx.now));
+        edit.user.account = Some(Account::new(user_name, invitee.default_language, tx.now));
         let email = address_factor(&invitee.address, self.backend.entropy.id(), tx.now);
         // Nobody has shown yet that they can read this mailbox.
         edit.user.factors.push(FactorRecord { last_used_at: None, ..email });

@@ -45,18 +45,19 @@ pub(super) struct InviteeFields {
 }
 
 impl InviteeFields {
-    /// Adds `groups`, and uses `language` by default. Fails for the first invalid field.
-    pub fn parse(&self, groups: &[GroupName], language: Language) -> Result<Invitee, AdminRefusal> {
+    /// Adds `groups`. `default_language` is for a new account. Fails for the first invalid field.
+    pub fn parse(&self, groups: &[GroupName], default_language: Language) -> Result<Invitee, AdminRefusal> {
         let invalid = AdminRefusal::invalid;
         let name = self.name.as_deref().unwrap_or_default();
         let user_name = non_blank(self.username.as_ref()).map(str::parse).transpose();
-        let language = non_blank(self.language.as_ref()).map_or(Ok(language), str::parse);
+        let language = non_blank(self.language.as_ref()).map(str::parse).transpose();
         Ok(Invitee {
             address: self.address.parse().map_err(|_| invalid("address"))?,
             display_name: checked_display_name(name).map_err(|_| invalid("name"))?,
             user_name: user_name.map_err(|_| invalid("username"))?,
             groups: parse_groups(self.groups.as_deref().unwrap_or_default(), groups)?,
             language: language.map_err(|_| invalid("language"))?,
+            default_language,
         })
     }
 }

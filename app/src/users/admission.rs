@@ -25,13 +25,22 @@ pub struct Invitee {
     pub user_name: Option<UserName>,
     /// Sorted, without duplicates.
     pub groups: Vec<GroupName>,
-    /// The language of the invitation email.
-    pub language: Language,
+    /// The language of the invitation email. With `None`, somebody who was invited before keeps theirs.
+    pub language: Option<Language>,
+    /// The language of a new account if `language` is `None`.
+    pub default_language: Language,
 }
 
 impl Invitee {
     pub const fn new(address: EmailAddress, language: Language) -> Self {
-        Self { address, display_name: None, user_name: None, groups: Vec::new(), language }
+        Self {
+            address,
+            display_name: None,
+            user_name: None,
+            groups: Vec::new(),
+            language: Some(language),
+            default_language: language,
+        }
     }
 
     /// Returns whether the invitation gives something that applications trust: a user name or groups.

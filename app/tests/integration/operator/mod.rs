@@ -282,6 +282,19 @@ async fn invitation_email_uses_requested_language() {
 }
 
 #[tokio::test]
+async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one() {
+    let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
+    app.portal.admin.invite(Invitee::new(address(ADA), Language::German)).await.expect("done");
+    app.email().await;
+    for (row, subject) in [("vpn,", "eingeladen"), ("vpn,en", "invited")] {
+        let file = format!("address,groups,language\n{ADA},{row}\n");
+        app.portal.admin.import_invitations(&file, &[], Language::French).await.expect("done");
+        let email = app.email().await;
+        assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
+    }
+}
+
+#[tokio::test]
 async fn invited_email_address_is_not_stored_in_plaintext() {
     let app = TestApp::open().await;
     app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");

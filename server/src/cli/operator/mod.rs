@@ -211,7 +211,7 @@ mod tests {
             ("accounts reset-factors", ADA, json!(ADA)),
             ("accounts end-sessions", ADA, json!(ADA)),
             ("accounts delete", ADA, json!(ADA)),
-            ("accounts invite", ADA, json!({ "addresses": [ADA], "file": null, "groups": [], "language": "en" })),
+            ("accounts invite", ADA, json!({ "addresses": [ADA], "file": null, "groups": [], "language": null })),
             (
                 "accounts invite",
                 "ada@example.org --language de --group staff",

@@ -183,9 +183,9 @@ pub struct InviteArgs {
     #[arg(long = "group", value_name = "GROUP")]
     #[serde(default)]
     pub groups: Vec<GroupName>,
-    /// The language of the email, such as en or de
-    #[arg(long, value_name = "LANGUAGE", default_value = "en")]
-    pub language: Language,
+    /// The language of the email, such as en or de. The default is that of an earlier invitation, or else en
+    #[arg(long, value_name = "LANGUAGE")]
+    pub language: Option<Language>,
 }
 
 #[derive(Debug, Subcommand, Serialize, Deserialize)]

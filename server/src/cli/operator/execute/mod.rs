@@ -18,7 +18,7 @@ use postern_app::clients::{ApiCredentials, ClientRefusal};
 use postern_app::users::{AccountOrder, Invitee};
 use postern_core::engine::{InternalError, Paged, UseCaseError};
 use postern_core::metrics::best_effort;
-use postern_core::model::{Refusal, Secret};
+use postern_core::model::{Language, Refusal, Secret};
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
 
@@ -217,14 +217,16 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
     let InviteArgs { addresses, file, mut groups, language } = args;
     groups.sort();
     groups.dedup();
+    let default_language = language.unwrap_or_default();
     if let [address] = addresses.as_slice() {
-        let invitee = Invitee { groups, ..Invitee::new(address.clone(), language) };
+        let invitee = Invitee { groups, language, ..Invitee::new(address.clone(), default_language) };
         return Ok(Output::new(&admin.invite(invitee).await?, text::invitation));
     }
     // Several addresses are validated as a whole, like a file.
-    let rows = addresses.iter().fold("address\n".to_owned(), |csv, address| format!("{csv}{address}\n"));
+    let tag = language.map(Language::tag).unwrap_or_default();
+    let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
-    let report = admin.import_invitations(&csv, &groups, language).await?;
+    let report = admin.import_invitations(&csv, &groups, default_language).await?;
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
