@@ -49,7 +49,11 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
         Some(hosts) => t!("console-app-delete-hosts", hosts = hosts.join(", ")),
         None => t!("console-app-delete", "tokens"),
     };
-    let items = vec![consequence, t!("console-app-delete", "final")];
+    let mut items = vec![consequence];
+    if application.settings.hosts.is_some() {
+        items.push(t!("console-app-delete-app-passwords"));
+    }
+    items.push(t!("console-app-delete", "final"));
     let affected = affected(&application.id, people);
     view! {
         <ConsolePage frame title parents>

@@ -177,6 +177,20 @@ async fn portal_without_a_cookie_domain_says_what_a_proxy_needs_instead_of_a_for
 }
 
 #[tokio::test]
+async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() {
+    let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
+    let mut browser = operator(&app, Some(Role::Administrator)).await;
+    let fields = behind_proxy("Notes", "notes.example.org", 2);
+    app.services().admin.register_application(&fields).await.expect("an application");
+    Client::register(&app, settings("Forge")).await;
+    for (name, warns) in [("Notes", true), ("Forge", false)] {
+        let page = open(&mut browser, "delete", &[("id", name)]).await;
+        assert!(page.has_form(REMOVE), "{name}");
+        assert_eq!(page.text().contains("App passwords for these hosts are not revoked."), warns, "{name}");
+    }
+}
+
+#[tokio::test]
 async fn list_has_stored_and_declared_applications_and_filters_them() {
     let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Auditor)).await;
