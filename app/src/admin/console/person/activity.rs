@@ -1,7 +1,7 @@
 //! A person's own activity log, which takes one round trip however large the audit log is.
 
-use postern_core::model::Event;
 use postern_core::model::Permission::ReadAuditLog;
+use postern_core::model::{Event, summarize};
 
 use super::context::PersonContext;
 use crate::account::{describe_activity, is_suspicious};
@@ -12,12 +12,15 @@ use crate::ui::prelude::*;
 
 /// How many events the overview lists.
 const MAX_IN_OVERVIEW: usize = 3;
+/// How many of them may be of one kind, so that a run of refusals does not hide everything else.
+const MAX_OF_ONE_KIND: usize = 2;
 
 pub fn section(context: &PersonContext, catalog: &FactorCatalog) -> AnyView {
     let title = t!("console-person-activity", "recent");
     let events = &context.person.activity;
     let all = (!events.is_empty()).then(|| section_link(t!("console-show-all"), &title, context.tab_url("activity")));
-    let rows = events.iter().take(MAX_IN_OVERVIEW).map(|event| row(context, event, catalog, None));
+    let recent = summarize(events, MAX_IN_OVERVIEW, MAX_OF_ONE_KIND);
+    let rows = recent.into_iter().map(|event| row(context, event, catalog, None));
     let content = timeline(rows.collect());
     view! { <Section title actions=all.into_any()>{content}</Section> }.into_any()
 }
