@@ -162,9 +162,12 @@ impl Browser {
     pub async fn post(&mut self, page: &TestResponse, action: &str, inputs: &[(&str, &str)]) -> TestResponse {
         let mut fields = page.form(action);
         for (name, value) in inputs {
-            let field = fields.iter_mut().find(|(known, _)| known == name);
-            let (_, field_value) = field.unwrap_or_else(|| panic!("the form of {action} has no field {name}"));
-            (*value).clone_into(field_value);
+            if let Some((_, field_value)) = fields.iter_mut().find(|(known, _)| known == name) {
+                (*value).clone_into(field_value);
+            } else {
+                assert!(page.has_checkbox(action, name), "the form of {action} has no field {name}");
+                fields.push(((*name).to_owned(), (*value).to_owned()));
+            }
         }
         let request = self.request(Method::POST, &page.form_url(action).expect("the form")).form(&fields);
         self.send(self.with_browser_headers(request, &page.path)).await

@@ -135,6 +135,12 @@ impl TestResponse {
         self.fields(&format!("form[method='get'][action='{action}']"))
     }
 
+    /// Returns whether the form that posts to `action` has a checkbox with this name, checked or not.
+    pub(crate) fn has_checkbox(&self, action: &str, name: &str) -> bool {
+        let checkbox = select(&format!("input[type='checkbox'][name='{name}']"));
+        self.html().select(&select(&form_selector(action))).any(|form| form.select(&checkbox).next().is_some())
+    }
+
     #[track_caller]
     fn fields(&self, selector: &str) -> Vec<(String, String)> {
         let html = self.html();
