@@ -130,26 +130,7 @@ impl Services {
             monitor: monitor.clone(),
             deletion: deletion.clone(),
         };
-        let admin = AdminService {
-            backend: backend.clone(),
-            users: users.clone(),
-            repository: repository.clone(),
-            people: people.clone(),
-            activity: ActivityLog::new(backend.clone()),
-            audit: audit.clone(),
-            emails: emails.clone(),
-            email_codes: email_codes.clone(),
-            hardware_tokens: hardware_tokens.clone(),
-            registry: registry.clone(),
-            monitor: monitor.clone(),
-            provider: oidc.clone(),
-            clients: clients.clone(),
-            deletion: deletion.clone(),
-            upkeep: upkeep.clone(),
-            directory: DirectorySync::new(backend.clone()),
-            // The command line needs no role, because it has access to the store.
-            operator: Operator::unrestricted(ActorKind::CommandLine, None),
-        };
+        let admin = admin_service(&upkeep, &emails, &email_codes, &hardware_tokens, &registry);
         let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
         let maintenance =
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
@@ -232,6 +213,37 @@ impl Services {
                 upkeep: services.upkeep,
             }
         })
+    }
+}
+
+/// Returns the use cases of operators as the command line has them. It needs no role, because it has access to the
+/// store.
+fn admin_service(
+    upkeep: &Upkeep,
+    emails: &EmailQueue,
+    email_codes: &EmailCodes,
+    hardware_tokens: &HardwareTokens,
+    registry: &Registry,
+) -> AdminService {
+    let Upkeep { backend, users, repository, people, audit, clients, provider, monitor, deletion } = upkeep.clone();
+    AdminService {
+        activity: ActivityLog::new(backend.clone()),
+        directory: DirectorySync::new(backend.clone()),
+        emails: emails.clone(),
+        email_codes: email_codes.clone(),
+        hardware_tokens: hardware_tokens.clone(),
+        registry: registry.clone(),
+        upkeep: upkeep.clone(),
+        operator: Operator::unrestricted(ActorKind::CommandLine, None),
+        backend,
+        users,
+        repository,
+        people,
+        audit,
+        monitor,
+        provider,
+        clients,
+        deletion,
     }
 }
 
