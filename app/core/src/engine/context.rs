@@ -6,7 +6,14 @@ use super::outcome::UseCaseError;
 use super::{InternalError, RecordKey, Records, Result, Transaction};
 use crate::factor::{Factors, Notice};
 use crate::model::{FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
+use crate::port::Key;
 use crate::rules::throttle::Policy;
+
+/// Returns the store key of a user's attempt counter. Counters are per factor kind, so re-enrolling does not reset
+/// them.
+pub fn attempts_key(user: &Key, kind: &FactorKind) -> Key {
+    Key::new(user.slot(), format_args!("tries/{kind}"))
+}
 
 /// Defines which user is being verified and what happens on success.
 #[async_trait]
@@ -26,6 +33,11 @@ pub trait VerificationContext: Sync {
 
     /// Returns the user record's store key. Attempt counters share its slot.
     fn user_key(&self) -> &RecordKey<User>;
+
+    /// Returns the key of the counter to which an attempt with this factor kind is charged.
+    fn attempts_key(&self, kind: &FactorKind) -> Key {
+        attempts_key(self.user_key(), kind)
+    }
 
     /// Returns the backoff and lockout policy for failed attempts.
     fn policy(&self, now: Timestamp) -> Policy;

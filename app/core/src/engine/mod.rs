@@ -9,14 +9,14 @@ pub mod records;
 mod transaction;
 mod verify;
 
-pub use context::{VerificationContext, Verified};
+pub use context::{VerificationContext, Verified, attempts_key};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
 pub use record_key::RecordKey;
 pub use records::{MAX_WRITE_ATTEMPTS, Paged, Records, Update};
 pub use transaction::Transaction;
 pub use verify::{
-    CountedAttempt, attempts_key, count_and_verify, count_attempt, load_uncounted, refund_if_unverified,
-    refund_on_error, reject_not_enrolled, verify,
+    CountedAttempt, count_and_verify, count_attempt, load_uncounted, refund_if_unverified, refund_on_error,
+    reject_not_enrolled, verify,
 };
 
 #[cfg(test)]

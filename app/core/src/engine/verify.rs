@@ -13,14 +13,9 @@ use crate::rules::throttle::{Attempt, Policy};
 /// The maximum number of retries when an attempt is refunded.
 const REFUND_RETRIES: u32 = 2;
 
-/// Returns the store key of a user's attempt counter. Counters are per factor kind, so re-enrolling does not reset
-/// them.
-pub fn attempts_key(user: &Key, kind: &FactorKind) -> Key {
-    Key::new(user.slot(), format_args!("tries/{kind}"))
-}
-
 /// An attempt counted against the rate limit, and the user record loaded atomically with it. `next` is when a retry is
-/// allowed if the attempt fails.
+/// allowed if the attempt fails. A clone lets one submission be compared with the factors of several kinds.
+#[derive(Clone)]
 pub struct CountedAttempt {
     attempt: u32,
     next: NextAttempt,
@@ -66,7 +61,7 @@ pub async fn count_attempt<D: VerificationContext>(
     kind: &FactorKind,
     now: Timestamp,
 ) -> Result<CountedAttempt, UseCaseError<D::Refusal>> {
-    let counter_key = attempts_key(context.user_key(), kind);
+    let counter_key = context.attempts_key(kind);
     let policy = context.policy(now);
     for _ in 0..MAX_WRITE_ATTEMPTS {
         match context.records().store.attempt(&counter_key, &policy, context.user_key(), now).await? {
@@ -109,7 +104,7 @@ pub async fn verify<D: VerificationContext>(
 ) -> Result<D::Output, UseCaseError<D::Refusal>> {
     let factor = context.factors().get(kind).ok_or(Refusal::NotEnrolled)?;
     let CountedAttempt { attempt, next, mut stored } = counted;
-    let counter_key = attempts_key(context.user_key(), kind);
+    let counter_key = context.attempts_key(kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
     while let Some(loaded) = stored {
@@ -146,8 +141,7 @@ pub async fn refund_if_unverified<T, D: VerificationContext>(
     outcome: Result<T, UseCaseError<D::Refusal>>,
     now: Timestamp,
 ) -> Result<T, UseCaseError<D::Refusal>> {
-    refund_on_error(&*context.records().store, &attempts_key(context.user_key(), kind), counted.attempt, outcome, now)
-        .await
+    refund_on_error(&*context.records().store, &context.attempts_key(kind), counted.attempt, outcome, now).await
 }
 
 /// Refunds the attempt if `outcome` is an internal error, and returns `outcome`. Must not be called once the submission
@@ -186,7 +180,7 @@ pub async fn reject_not_enrolled<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
 ) -> Result<T, UseCaseError<D::Refusal>> {
-    context.records().store.reset_attempts(&attempts_key(context.user_key(), kind)).await?;
+    context.records().store.reset_attempts(&context.attempts_key(kind)).await?;
     Err(Refusal::NotEnrolled.into())
 }
 
@@ -236,7 +230,7 @@ async fn verify_and_consume<D: VerificationContext>(
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
     let mut tx = Transaction::new(context.records(), now);
     tx.expect(context.user_key(), Expect::Revision(revision));
-    tx.reset_attempts(attempts_key(context.user_key(), &factor.kind()));
+    tx.reset_attempts(context.attempts_key(&factor.kind()));
     let passed = context.accept(user, prior_state, &verified, &mut tx).await?;
     if !tx.commit().await? {
         return Ok(Outcome::Conflict);

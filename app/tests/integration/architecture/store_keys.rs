@@ -8,8 +8,8 @@ const CONSTRUCTORS: [&str; 6] =
 /// The code that defines keys, or handles those of all features.
 const EXEMPT: [&str; 7] = [
     "app/core/src/engine/ceremony.rs",
+    "app/core/src/engine/context.rs",
     "app/core/src/engine/record_key.rs",
-    "app/core/src/engine/verify.rs",
     "app/core/src/port/store.rs",
     "app/src/backend.rs",
     "app/src/maintenance/",
