@@ -70,11 +70,13 @@ actions! {
     AppPasswordCreated "app_password.created",
     AppPasswordRemoved "app_password.removed",
     ApplicationChanged "application.changed",
+    ApplicationLocked "application.locked",
     ApplicationOpened "application.opened",
     ApplicationRegistered "application.registered",
     ApplicationRemoved "application.removed",
     ApplicationSecretRemoved "application.secret_removed",
     ApplicationSecretReplaced "application.secret_replaced",
+    ApplicationUnlocked "application.unlocked",
     EventsDropped "audit.events_dropped",
     AuditExported "audit.exported",
     CommandRun "command.run",
@@ -174,6 +176,10 @@ impl From<EventKind> for Action {
             EventKind::RoleChanged => Self::RoleGranted,
             EventKind::TokenAssigned => Self::HardwareTokenAssigned,
             EventKind::AdminTokenCreated => Self::AdminTokenCreated,
+            EventKind::RadiusAccepted => Self::ApplicationOpened,
+            EventKind::RadiusRefused => Self::SignInFailed,
+            EventKind::ApplicationLocked => Self::ApplicationLocked,
+            EventKind::ApplicationUnlocked => Self::ApplicationUnlocked,
         }
     }
 }
@@ -218,6 +224,8 @@ pub enum ActorKind {
     System,
     /// A directory run, for what the directory says.
     Directory,
+    /// A code that a RADIUS client has relayed.
+    Radius,
 }
 
 impl ActorKind {
@@ -232,6 +240,7 @@ impl ActorKind {
             Self::Demo => "demo",
             Self::System => "system",
             Self::Directory => "directory",
+            Self::Radius => "radius",
         }
     }
 }

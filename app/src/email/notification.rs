@@ -57,6 +57,8 @@ pub enum AccountChange {
     /// Holds the serial number.
     TokenAssigned(String),
     AdminTokenCreated(String),
+    /// Holds the name of the application.
+    ApplicationLocked(String),
 }
 
 impl AccountChange {
@@ -96,6 +98,7 @@ impl AccountChange {
             Self::RoleChanged(_) => EventKind::RoleChanged,
             Self::TokenAssigned(_) => EventKind::TokenAssigned,
             Self::AdminTokenCreated(_) => EventKind::AdminTokenCreated,
+            Self::ApplicationLocked(_) => EventKind::ApplicationLocked,
         }
     }
 
@@ -156,6 +159,7 @@ impl AccountChange {
             Self::RoleChanged(Some(role)) => t!("notification-role-changed", "granted", role = i18n::role(*role)),
             Self::RoleChanged(None) => t!("notification-role-changed", "revoked"),
             Self::AdminTokenCreated(name) => t!("notification-admin-token-created", "text", name = name),
+            Self::ApplicationLocked(name) => t!("notification-application-locked", "text", name = name),
             Self::TokenAssigned(serial) => t!("notification-token-assigned", "text", serial = serial),
         }
     }
@@ -192,7 +196,13 @@ fn title(kind: EventKind) -> String {
         EventKind::RoleChanged => t!("notification-role-changed"),
         EventKind::TokenAssigned => t!("notification-token-assigned"),
         EventKind::AdminTokenCreated => t!("notification-admin-token-created"),
-        EventKind::Passed | EventKind::SignedOut | EventKind::CountNotRisen => t!("notification-used"),
+        EventKind::ApplicationLocked => t!("notification-application-locked"),
+        EventKind::RadiusAccepted
+        | EventKind::RadiusRefused
+        | EventKind::ApplicationUnlocked
+        | EventKind::Passed
+        | EventKind::SignedOut
+        | EventKind::CountNotRisen => t!("notification-used"),
     }
 }
 
@@ -284,6 +294,11 @@ impl Notification {
             let notes = vec![t!("notification-contact-support", contact = support_contact(support))];
             content =
                 Content { question: None, button: t!("notification-token-assigned", "button"), link, notes, ..content };
+        } else if kind == EventKind::ApplicationLocked {
+            let link = Some(format!("{}/account", from.origin));
+            let button = t!("notification-application-locked", "button");
+            let notes = vec![t!("notification-application-locked", "note", contact = support_contact(support))];
+            content = Content { question: None, button, link, notes, ..content };
         } else if report_link.is_none() {
             content.notes.push(t!("notification-contact-support", contact = support_contact(support)));
         } else if kind == EventKind::AddressReplaced {

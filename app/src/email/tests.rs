@@ -36,7 +36,7 @@ fn envelope(ttl: Duration) -> Envelope {
     Envelope { to: ada(), created_at: at(), ttl, requested_by: None }
 }
 
-fn changes() -> [AccountChange; 27] {
+fn changes() -> [AccountChange; 28] {
     let name = || "<i>Old phone</i>".to_owned();
     let address = || "b\u{2026}@example.org".to_owned();
     let effects = ReportEffects {
@@ -74,6 +74,7 @@ fn changes() -> [AccountChange; 27] {
         AccountChange::AppPasswordCreated(name()),
         AccountChange::AppPasswordRemoved(name()),
         AccountChange::AdminTokenCreated(name()),
+        AccountChange::ApplicationLocked("VPN".to_owned()),
     ]
 }
 
@@ -83,10 +84,17 @@ fn notification(kind: EventKind) -> Sample {
     let (link, expected_link) = match kind {
         EventKind::Deleted | EventKind::AddressRestored => (None, None),
         EventKind::Disowned => (None, Some(format!("{ORIGIN}/sign-in"))),
+        EventKind::ApplicationLocked => (None, Some(format!("{ORIGIN}/account"))),
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
     };
     let origin = match kind {
         EventKind::Reset | EventKind::Unblocked => ChangeOrigin::operator(at()),
+        EventKind::ApplicationLocked => ChangeOrigin {
+            source: EventSource::Network("192.0.2.7".to_owned()),
+            browser: BrowserName::default(),
+            session: None,
+            at: at(),
+        },
         _ => ChangeOrigin {
             source: EventSource::Network("192.0.2.7".to_owned()),
             browser: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },

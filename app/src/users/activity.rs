@@ -6,11 +6,9 @@ use super::tables;
 use crate::backend::Backend;
 use crate::sort::CompactSort as _;
 use postern_core::engine::{InternalError, RecordKey, Result, UseCaseError};
-use postern_core::factor::{Notice, email_code};
+use postern_core::factor::Notice;
 use postern_core::metrics;
-use postern_core::model::{
-    ActivityCategory, Event, EventKind, EventSource, FactorKind, SessionContext, Timestamp, UserId,
-};
+use postern_core::model::{ActivityCategory, Event, EventKind, FactorKind, SessionContext, Timestamp, UserId};
 use postern_core::port::LogEntry;
 
 /// Reads and writes per-user activity logs.
@@ -32,7 +30,7 @@ impl ActivityLog {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, kind, factor: factor.clone(), source: context.network.into() };
+        let event = Event::new(now, kind, factor.clone(), context.network.into());
         // Anonymous users' events share one category, so the first entry after sign-up extends the TTL of them all.
         let (category, expires_at) = if context.is_signed_in() {
             (kind.category(), now + self.backend.settings.activity_retention)
@@ -43,15 +41,8 @@ impl ActivityLog {
     }
 
     /// Builds an activity log entry for an event triggered outside the account's sessions.
-    pub(crate) fn external_event(
-        &self,
-        account: UserId,
-        kind: EventKind,
-        source: EventSource,
-        now: Timestamp,
-    ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, kind, factor: email_code::KIND, source };
-        self.entry(account, &event, kind.category(), now + self.backend.settings.activity_retention)
+    pub(crate) fn external_event(&self, account: UserId, event: &Event) -> Result<LogEntry, InternalError> {
+        self.entry(account, event, event.kind.category(), event.at + self.backend.settings.activity_retention)
     }
 
     fn entry(

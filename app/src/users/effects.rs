@@ -12,7 +12,8 @@ use postern_core::assurance;
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Email, EmailAddress, EventKind, EventSource, FactorKind, SessionContext, Timestamp, User, UserId,
+    BrowserName, Email, EmailAddress, Event, EventKind, EventSource, FactorKind, Network, SessionContext, Timestamp,
+    User, UserId,
 };
 use postern_core::port::{Key, LogEntry};
 
@@ -85,7 +86,12 @@ impl<'a> Effects<'a> {
 
     /// Adds an entry to the activity log, for something that none of the account's sessions did.
     pub fn log_external(&mut self, kind: EventKind, source: EventSource) -> Result<(), InternalError> {
-        self.activity.push(self.recorders.activity.external_event(self.id, kind, source, self.now)?);
+        self.log_event(&Event::new(self.now, kind, email_code::KIND, source))
+    }
+
+    /// Adds an entry to the activity log of an account, without an audit event.
+    pub fn log_event(&mut self, event: &Event) -> Result<(), InternalError> {
+        self.activity.push(self.recorders.activity.external_event(self.id, event)?);
         Ok(())
     }
 
@@ -112,6 +118,18 @@ impl<'a> Effects<'a> {
     /// Tells the account's current address about a change that an operator made.
     pub fn notify_of_operator(&mut self, user: &User, change: &AccountChange) -> Result<(), InternalError> {
         self.render(user, ChangeOrigin::operator(self.now), change)
+    }
+
+    /// Tells the account's current address about something that was caused from this network, without a session.
+    pub fn notify_of_stranger(
+        &mut self,
+        user: &User,
+        network: Network,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let origin =
+            ChangeOrigin { source: network.into(), browser: BrowserName::default(), session: None, at: self.now };
+        self.render(user, origin, change)
     }
 
     /// Logs a change and notifies the owner of it.
@@ -157,7 +175,10 @@ impl<'a> Effects<'a> {
         // operator took away.
         let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(user, session, origin.at));
         let is_reportable = match change {
-            AccountChange::Deleted | AccountChange::Reported(_) | AccountChange::AddressRestored(_) => false,
+            AccountChange::Deleted
+            | AccountChange::ApplicationLocked(_)
+            | AccountChange::Reported(_)
+            | AccountChange::AddressRestored(_) => false,
             AccountChange::KeyApproved(_) => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };

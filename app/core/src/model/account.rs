@@ -7,8 +7,8 @@ use serde_bytes::ByteBuf;
 
 use super::{
     AppPassword, ChangeHistory, ChangeNumber, DeviceHandle, DeviceId, DirectoryLink, EmailAddress, FactorId,
-    FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RoleGrant, SourceEntry, Timestamp,
-    TrustedBrowsers, UserName, secret,
+    FactorRecord, FactorState, FactorStrength, GroupId, Issuer, Language, RadiusFailures, RoleGrant, SourceEntry,
+    Timestamp, TrustedBrowsers, UserName, secret,
 };
 
 /// The maximum number of known browsers per account. The least recently seen is evicted first.
@@ -99,6 +99,9 @@ pub struct Account {
     pub trusted_browsers: TrustedBrowsers,
     /// Passwords for non-browser clients of applications behind forward auth, oldest first.
     pub app_passwords: Vec<AppPassword>,
+    /// The failed attempts and lockouts at applications that use RADIUS.
+    #[serde(default, skip_serializing_if = "RadiusFailures::is_empty")]
+    pub radius_failures: RadiusFailures,
 }
 
 /// An invitation that was not accepted yet.
@@ -225,6 +228,7 @@ impl Account {
             devices: Vec::new(),
             trusted_browsers: TrustedBrowsers::new(),
             app_passwords: Vec::new(),
+            radius_failures: RadiusFailures::default(),
         }
     }
 

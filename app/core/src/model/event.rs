@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FactorKind, Network, Timestamp};
+use super::{FactorKind, Network, RadiusRefusal, Timestamp};
 
 /// One entry of the activity log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +17,25 @@ pub struct Event {
     pub factor: FactorKind,
     /// The client network or operator that caused the event.
     pub source: EventSource,
+    /// The name that the application had, if the event concerns one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub application: Option<String>,
+    /// The reason for [`EventKind::RadiusRefused`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub refusal: Option<RadiusRefusal>,
+}
+
+impl Event {
+    /// Returns an event that concerns no application.
+    pub const fn new(at: Timestamp, kind: EventKind, factor: FactorKind, source: EventSource) -> Self {
+        Self { at, kind, factor, source, application: None, refusal: None }
+    }
+
+    /// Returns an event that concerns the application of this name. As in other events without a factor, `factor` is
+    /// the email code.
+    pub fn of_application(at: Timestamp, kind: EventKind, source: EventSource, name: &str) -> Self {
+        Self { application: Some(name.to_owned()), ..Self::new(at, kind, FactorKind::EMAIL, source) }
+    }
 }
 
 /// Where an event came from.
@@ -111,6 +130,14 @@ pub enum EventKind {
     TokenAssigned,
     /// A token for the admin API was created.
     AdminTokenCreated,
+    /// A code was accepted over RADIUS.
+    RadiusAccepted,
+    /// An attempt over RADIUS was refused.
+    RadiusRefused,
+    /// Failed attempts over RADIUS locked an application for the account.
+    ApplicationLocked,
+    /// The owner lifted such a lockout.
+    ApplicationUnlocked,
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
@@ -124,11 +151,13 @@ pub enum ActivityCategory {
     SignIns,
     /// Events that a session can cause any number of times.
     Routine,
+    /// Refused attempts that a stranger can cause.
+    Refusals,
 }
 
 impl ActivityCategory {
     /// All categories.
-    pub const ALL: [Self; 4] = [Self::Routine, Self::SignIns, Self::Factors, Self::Account];
+    pub const ALL: [Self; 5] = [Self::Refusals, Self::Routine, Self::SignIns, Self::Factors, Self::Account];
 
     /// The greatest [capacity](Self::capacity).
     pub const MAX_CAPACITY: usize = Self::Account.capacity();
@@ -140,6 +169,7 @@ impl ActivityCategory {
             Self::Factors => "activity/factors",
             Self::SignIns => "activity/sign-ins",
             Self::Routine => "activity/routine",
+            Self::Refusals => "activity/refusals",
         }
     }
 
@@ -148,7 +178,7 @@ impl ActivityCategory {
         match self {
             Self::Account => 200,
             Self::Factors | Self::SignIns => 100,
-            Self::Routine => 50,
+            Self::Routine | Self::Refusals => 50,
         }
     }
 }
@@ -188,13 +218,18 @@ impl EventKind {
             | Self::RoleChanged
             | Self::TokenAssigned
             | Self::AdminTokenCreated
+            | Self::ApplicationLocked
+            | Self::ApplicationUnlocked
             | Self::Reset
             | Self::Unblocked => ActivityCategory::Account,
             Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {
                 ActivityCategory::Factors
             }
             Self::SignedIn | Self::SignedOut | Self::CountNotRisen => ActivityCategory::SignIns,
-            Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported => ActivityCategory::Routine,
+            Self::Passed | Self::Renamed | Self::SessionsEnded | Self::Exported | Self::RadiusAccepted => {
+                ActivityCategory::Routine
+            }
+            Self::RadiusRefused => ActivityCategory::Refusals,
         }
     }
 }
@@ -223,7 +258,7 @@ mod tests {
         let event = |at, kind| {
             let factor = FactorKind::new("email");
             let source = EventSource::Operator;
-            Event { at: Timestamp::from_secs(at), kind, factor, source }
+            Event::new(Timestamp::from_secs(at), kind, factor, source)
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();
         events.push(event(1, EventKind::AddressChanged));

@@ -20,6 +20,7 @@ mod group;
 mod id;
 mod key_error;
 mod language;
+mod radius;
 mod refusal;
 mod role;
 pub mod secret;
@@ -54,6 +55,7 @@ pub use id::{
 };
 pub use key_error::KeyResponseError;
 pub use language::{Language, UnknownLanguage};
+pub use radius::{FAILURE_PERIOD, FAILURES_FOR_LOCKOUT, RadiusFailures, RadiusRefusal};
 pub use refusal::{Hint, NextAttempt, Refusal, SendLimit};
 pub use role::{AdminToken, AdminTokenValue, Permission, Role, RoleGrant, UnknownRole};
 pub use secret::Secret;

@@ -9,9 +9,9 @@ const KIB: usize = 1024;
 pub const SIZES: &[(&str, usize, &str)] = &[
     (
         "user",
-        296 * KIB,
+        800 * KIB,
         "20 keys of 3 KiB, 20 removed keys of 1 KiB, 50 sessions with a proof of each factor, 20 devices, \
-         20 app passwords of 4 KiB",
+         20 app passwords of 4 KiB, 49 failures over RADIUS at each of 1,000 applications",
     ),
     ("activity", KIB, "one event; a log keeps up to 200"),
     (
@@ -52,6 +52,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("application-refusal", 2 * KIB, "a refused request with a value of 300 characters; a log keeps 20"),
     ("application-used", KIB, "when an application last reached the portal"),
     ("declared-applications", 1024 * KIB, "the name and a hash of each application in the configuration files"),
+    ("radius-challenge", KIB, "the expiry of an Access-Challenge, sealed into its State"),
     ("group", 2 * KIB, "a name, and a description of 200 characters"),
     ("catalog-changed", KIB, "marks a change to an application or a group"),
     ("oidc-grant", 8 * KIB, "a nonce of 512 bytes, the ids of 28 factors and 10 access tokens"),

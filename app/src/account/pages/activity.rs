@@ -2,11 +2,11 @@
 
 use super::items::{ItemLabel, Topic};
 use crate::account::service::Accounts;
-use crate::i18n::event_source;
+use crate::i18n::{event_source, time};
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::prelude::*;
 use postern_core::factor::email_code;
-use postern_core::model::{Event, EventKind, EventSource, Refusal, Timestamp, summarize};
+use postern_core::model::{Event, EventKind, EventSource, RadiusRefusal, Refusal, Timestamp, summarize};
 
 /// Limits of the list. The export contains all events.
 const MAX_EVENTS: usize = 20;
@@ -46,11 +46,13 @@ pub(super) fn ActivityPage(events: Vec<Event>, catalog: FactorCatalog, now: Time
 }
 
 fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView {
-    use EventKind::{SessionsEnded, SignedIn, SignedOut};
+    use EventKind::{RadiusAccepted, RadiusRefused, SessionsEnded, SignedIn, SignedOut};
     let is_suspicious = is_suspicious(event.kind);
     let icon = match event.kind {
         _ if is_suspicious => IconName::Alert,
         SignedIn | SignedOut | SessionsEnded => IconName::Laptop,
+        RadiusAccepted => IconName::Terminal,
+        RadiusRefused => IconName::Ban,
         _ => IconName::ShieldCheck,
     };
     let facts = vec![
@@ -63,12 +65,18 @@ fn event_row(event: &Event, catalog: &FactorCatalog, now: Timestamp) -> AnyView 
 
 /// Returns whether an event can mean that somebody else has tried to use the account.
 pub const fn is_suspicious(kind: EventKind) -> bool {
-    use EventKind::{Cloned, Disowned, FactorLocked, Reset, WrongAnswers};
-    matches!(kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked)
+    use EventKind::{ApplicationLocked, Cloned, Disowned, FactorLocked, Reset, WrongAnswers};
+    matches!(kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked | ApplicationLocked)
 }
 
 /// Describes an entry of the activity log in the current language.
 pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
+    if let Some(name) = &event.application {
+        return match event.refusal {
+            Some(refusal) => t!("activity-radius-refused", "because", name = name, reason = describe_refusal(refusal)),
+            None => describe_event(event.kind, name),
+        };
+    }
     match event.kind {
         EventKind::SignedIn if event.factor == email_code::KIND => describe_event(event.kind, ""),
         // What an operator does is logged without the kind of factor.
@@ -80,7 +88,23 @@ pub fn describe_activity(event: &Event, catalog: &FactorCatalog) -> String {
     }
 }
 
-/// Returns an event's localised description. `name` is the factor name, empty for an email-only sign-in.
+fn describe_refusal(refusal: RadiusRefusal) -> String {
+    match refusal {
+        RadiusRefusal::WrongCode => t!("activity-radius-refused", "wrong-code"),
+        RadiusRefusal::ReplayedCode => t!("activity-radius-refused", "replayed-code"),
+        RadiusRefusal::Throttled { until } => {
+            t!("activity-radius-refused", "throttled", until = time::day_and_time(until))
+        }
+        RadiusRefusal::Locked => t!("activity-radius-refused", "locked"),
+        RadiusRefusal::NotAllowed => t!("activity-radius-refused", "not-allowed"),
+        RadiusRefusal::Disabled => t!("activity-radius-refused", "disabled"),
+        RadiusRefusal::NoAuthenticator => t!("activity-radius-refused", "no-authenticator"),
+        RadiusRefusal::MailboxNotVerified => t!("activity-radius-refused", "mailbox"),
+    }
+}
+
+/// Returns an event's localised description. `name` is that of the factor or the application, and empty for an
+/// email-only sign-in.
 pub(super) fn describe_event(kind: EventKind, name: &str) -> String {
     match kind {
         EventKind::AccountMade => t!("activity-account-created"),
@@ -114,5 +138,9 @@ pub(super) fn describe_event(kind: EventKind, name: &str) -> String {
         EventKind::AdminTokenCreated => t!("activity-admin-token-created"),
         EventKind::RoleChanged => t!("activity-role-changed"),
         EventKind::TokenAssigned => t!("activity-token-assigned"),
+        EventKind::RadiusAccepted => t!("activity-radius-accepted", name = name),
+        EventKind::RadiusRefused => t!("activity-radius-refused", name = name),
+        EventKind::ApplicationLocked => t!("activity-application-locked", name = name),
+        EventKind::ApplicationUnlocked => t!("activity-application-unlocked", name = name),
     }
 }

@@ -26,8 +26,8 @@ use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, security_key, totp};
 use postern_core::model::{
     AddressError, AdminToken, AdminTokenValue, AppPassword, AppPasswordValue, BrowserName, Event, EventKind,
-    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, Refusal, Secret, SendLimit, Timestamp,
-    TrustedBrowser,
+    EventSource, FactorKind, FactorRecord, LastUse, NextAttempt, Permission, RadiusRefusal, Refusal, Secret, SendLimit,
+    Timestamp, TrustedBrowser,
 };
 
 const ADDRESS: &str = "ada@example.org";
@@ -82,8 +82,25 @@ fn events() -> Vec<Event> {
         .map(|kind| (kind, if kind == Cloned { security_key::KIND } else { totp::KIND }))
         .chain([SignedIn, AppPasswordCreated, AppPasswordRemoved, AccountMade].map(|kind| (kind, email_code::KIND)));
     let source = || EventSource::Network("192.0.2.7".to_owned());
-    let event = |((kind, factor), n): (_, i64)| Event { kind, factor, at: ago(400 + n * n * 4000), source: source() };
+    let event = |((kind, factor), n): (_, i64)| Event::new(ago(400 + n * n * 4000), kind, factor, source());
     kinds.zip(0..).map(event).collect()
+}
+
+fn radius_events() -> Vec<Event> {
+    use EventKind::{ApplicationLocked, ApplicationUnlocked, RadiusAccepted, RadiusRefused};
+    let event = |kind| Event::of_application(ago(400), kind, EventSource::Network("192.0.2.7".to_owned()), "VPN");
+    let refusals = [
+        RadiusRefusal::WrongCode,
+        RadiusRefusal::ReplayedCode,
+        RadiusRefusal::Throttled { until: ago(-1800) },
+        RadiusRefusal::Locked,
+        RadiusRefusal::NotAllowed,
+        RadiusRefusal::Disabled,
+        RadiusRefusal::NoAuthenticator,
+        RadiusRefusal::MailboxNotVerified,
+    ];
+    let refused = refusals.map(|refusal| Event { refusal: Some(refusal), ..event(RadiusRefused) });
+    [RadiusAccepted, ApplicationUnlocked, ApplicationLocked].map(event).into_iter().chain(refused).collect()
 }
 
 fn app_password(name: &str, applications: &[&str], expired: Option<i64>, used: Option<i64>) -> ListedAppPassword {
@@ -210,7 +227,9 @@ fn security(samples: &mut Samples) {
 }
 
 fn activity_and_profile(samples: &mut Samples) {
-    samples.add("activity", Page::Activity, || view! { <ActivityPage events=events() catalog=built_in(1) now=at() /> });
+    for (name, events) in [("activity", events()), ("activity-radius", radius_events())] {
+        samples.add(name, Page::Activity, || view! { <ActivityPage events catalog=built_in(1) now=at() /> });
+    }
     for (name, is_self_service, flash) in [
         ("usual", true, FlashMessage::default()),
         ("managed", false, FlashMessage::default()),

@@ -138,7 +138,7 @@ async fn restore_rebuilds_missing_email_index_entry() {
 
 #[tokio::test]
 async fn restore_keeps_newer_account_records_and_notifies_owners() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     let expected = accounts(&app).await;
     let activity = app.portal.admin.account(&address(ADA)).await.expect("an account").activity;
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
@@ -176,7 +176,7 @@ async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
 
 #[tokio::test]
 async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_revocations() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     let expected = accounts(&app).await;
     let before = app.store.snapshot();
     for calls in 0.. {
@@ -233,7 +233,7 @@ async fn used_invitation_and_expired_account_are_not_restored() {
 
 #[tokio::test]
 async fn restore_is_rejected_if_store_is_older_than_backup() {
-    let (app, first) = changed_after_backup().await;
+    let (app, first) = Box::pin(changed_after_backup()).await;
     let (standby, _) = restore(&app, &first, Arc::default()).await;
     let rejected = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
     assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
@@ -241,7 +241,7 @@ async fn restore_is_rejected_if_store_is_older_than_backup() {
 
 #[tokio::test]
 async fn restore_is_rejected_if_wiped_store_has_new_account() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
@@ -251,7 +251,7 @@ async fn restore_is_rejected_if_wiped_store_has_new_account() {
 
 #[tokio::test]
 async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     for calls in 0.. {
         let failing = MemoryStore::default();
         let recovered = Arc::new(MemoryStore::default());
@@ -268,7 +268,7 @@ async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
 #[tokio::test]
 async fn restore_is_rejected_if_store_diverged_before_backup_position() {
     for (branched_at, is_restorable) in [(9, false), (10, true)] {
-        let (app, backup) = changed_after_backup().await;
+        let (app, backup) = Box::pin(changed_after_backup()).await;
         app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
         app.portal.maintenance.add_checkpoint(Some(99)).await;
         let backup = Snapshot { position: Some(10), ..backup };
@@ -290,7 +290,7 @@ async fn restore_drops_account_that_backup_marks_as_deleted() {
 
 #[tokio::test]
 async fn restore_over_newer_format_store_preserves_only_deletions() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
     app.store.write(upgrade, app.now()).await.expect("a store");
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
@@ -363,7 +363,7 @@ async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
 
 #[tokio::test]
 async fn backup_of_wiped_store_fails_until_restore() {
-    let (app, backup) = changed_after_backup().await;
+    let (app, backup) = Box::pin(changed_after_backup()).await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     assert!(app.portal.maintenance.backup().await.is_err());
     app.advance(Duration::from_hours(1));

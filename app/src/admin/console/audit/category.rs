@@ -80,6 +80,7 @@ impl Category {
             Action::SignInFailed => Self::Failures,
             Action::FactorVerified | Action::SessionsEnded | Action::SignedOut | Action::TrustRevoked => Self::Sessions,
             Action::AccountReported
+            | Action::ApplicationLocked
             | Action::FactorAnomaly
             | Action::FactorCloned
             | Action::FactorLocked
@@ -110,6 +111,7 @@ impl Category {
             | Action::AddressProposed
             | Action::AddressReleased
             | Action::AddressRestored
+            | Action::ApplicationUnlocked
             | Action::DirectoryAccountAdded
             | Action::DirectoryConfirmed
             | Action::DirectoryLinked
@@ -177,6 +179,7 @@ pub fn mark(action: Action) -> (IconName, Tone) {
         Action::InvitationSent | Action::ReminderSent | Action::TestEmailSent => (IconName::Mail, Tone::Neutral),
         Action::FactorsReset | Action::RecoveryLinkIssued => (IconName::LifeBuoy, Tone::Warning),
         Action::AccountReported
+        | Action::ApplicationLocked
         | Action::FactorCloned
         | Action::FactorLocked
         | Action::OperatorRefused

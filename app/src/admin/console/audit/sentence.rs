@@ -64,6 +64,10 @@ fn template(event: &AuditEvent) -> String {
             with_slots!("console-event-application-level-changed", actor, application, level)
         }
         Action::ApplicationChanged => with_slots!("console-event-application-changed", actor, application),
+        Action::ApplicationLocked => with_slots!("console-event-application-locked", application, subject),
+        Action::ApplicationOpened if event.actor.kind == ActorKind::Radius => {
+            with_slots!("console-event-application-opened-by-radius", actor, application, method)
+        }
         Action::ApplicationOpened if is_by_password => {
             with_slots!("console-event-application-opened-with-password", actor, application)
         }
@@ -78,6 +82,7 @@ fn template(event: &AuditEvent) -> String {
         Action::ApplicationRemoved => with_slots!("console-event-application-removed", actor, application),
         Action::ApplicationSecretRemoved => with_slots!("console-event-secret-removed", actor, application),
         Action::ApplicationSecretReplaced => with_slots!("console-event-secret-replaced", actor, application),
+        Action::ApplicationUnlocked => with_slots!("console-event-application-unlocked", actor, application),
         Action::AuditExported => with_slots!("console-event-audit-exported", actor),
         Action::CommandRun => with_slots!("console-event-command-run", actor, name),
         Action::DirectoryAccountAdded => with_slots!("console-event-directory-account-added", actor, subject),
@@ -132,6 +137,9 @@ fn template(event: &AuditEvent) -> String {
         Action::SetupLinkIssued => with_slots!("console-event-setup-link-issued", actor),
         Action::SetupLinkRedeemed => with_slots!("console-event-setup-link-redeemed", subject),
         Action::SignInFailed if event.subject.is_none() => t!("console-event-sign-in-failed-unknown"),
+        Action::SignInFailed if event.factor.is_none() && event.application.is_some() => {
+            with_slots!("console-event-sign-in-failed-at", subject, application)
+        }
         Action::SignInFailed if event.factor.is_none() => with_slots!("console-event-sign-in-failed-somehow", subject),
         Action::SignInFailed => with_slots!("console-event-sign-in-failed", subject, method),
         Action::SignedIn => with_slots!("console-event-signed-in", subject, method),
@@ -173,7 +181,7 @@ fn fill(slot: &str, entry: &AuditEntry) -> AnyView {
 fn actor(entry: &AuditEntry) -> AnyView {
     let actor = &entry.event.actor;
     match actor.kind {
-        ActorKind::Session | ActorKind::AppPassword | ActorKind::AdminToken => {
+        ActorKind::Session | ActorKind::AppPassword | ActorKind::AdminToken | ActorKind::Radius => {
             entry.actor.as_ref().map_or_else(|| bold(actor.name.clone()), person)
         }
         ActorKind::CommandLine => {

@@ -160,13 +160,8 @@ fn bruno() -> Person {
         ],
         devices: vec![device],
         activity: vec![
-            Event {
-                at: at(),
-                kind: EventKind::WrongAnswers,
-                factor: totp::KIND,
-                source: EventSource::Network("192.0.2.7".into()),
-            },
-            Event { at: at(), kind: EventKind::Removed, factor: email_code::KIND, source: EventSource::Operator },
+            Event::new(at(), EventKind::WrongAnswers, totp::KIND, EventSource::Network("192.0.2.7".into())),
+            Event::new(at(), EventKind::Removed, email_code::KIND, EventSource::Operator),
         ],
         groups: vec![staff],
         token_factors: Vec::new(),
