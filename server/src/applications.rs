@@ -43,7 +43,14 @@ pub fn log_mistakes(services: &Services) {
     let catalog = services.applications.last_known();
     for application in catalog.applications() {
         for warning in catalog.warnings(application, &services.backend.settings) {
-            if matches!(warning, Warning::UnknownGroup { .. } | Warning::OpenedPath { .. } | Warning::Host { .. }) {
+            if matches!(
+                warning,
+                Warning::UnknownGroup { .. }
+                    | Warning::OpenedPath { .. }
+                    | Warning::Host { .. }
+                    | Warning::RadiusOff
+                    | Warning::RadiusClientTaken { .. }
+            ) {
                 tracing::warn!(application = application.name, problem = warning.describe(), "check this application");
             }
         }

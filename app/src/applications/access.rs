@@ -3,8 +3,8 @@
 
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::email_code;
-use postern_core::model::{EmailAddress, FactorStrength, GroupName, Proof, Timestamp, User};
+use postern_core::factor::{email_code, hotp, totp};
+use postern_core::model::{EmailAddress, FactorKind, FactorStrength, GroupName, Proof, Timestamp, User};
 use postern_core::rules::gate::{Member, Method, Requirement, SessionProofs, Shortfall, Target};
 use postern_core::rules::level::Level;
 use serde::{Deserialize, Serialize};
@@ -18,6 +18,7 @@ use crate::users::records::{PersonRow, Standing};
 
 /// What access rules know about an account.
 #[derive(Clone, Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Principal {
     pub address: EmailAddress,
     /// Sorted.
@@ -27,6 +28,10 @@ pub struct Principal {
     mailbox_verified_at: Option<Timestamp>,
     has_second_factor: bool,
     has_unapproved_key: bool,
+    /// Whether it has an authenticator app or a hardware token, which RADIUS needs.
+    has_authenticator: bool,
+    /// The ids of the applications that failed attempts have locked.
+    locked_applications: Vec<String>,
     /// The level that the account needs for anything, because it has a second factor or the portal requires one.
     pub(crate) minimum_level: u8,
     /// The level of its strongest usable factor.
@@ -51,6 +56,8 @@ impl Principal {
             mailbox_verified_at: email.and_then(|email| email.last_used_at),
             has_second_factor,
             has_unapproved_key: user.factors.iter().any(|factor| factor.provenance.needs_approval),
+            has_authenticator: !code_kinds(user).is_empty(),
+            locked_applications: account.radius_failures.locked().map(str::to_owned).collect(),
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: usable.map(assurance::strength).max().unwrap_or_default().level(),
         }))
@@ -71,6 +78,8 @@ impl Principal {
             mailbox_verified_at: Some(now),
             has_second_factor,
             has_unapproved_key: false,
+            has_authenticator: has_second_factor,
+            locked_applications: Vec::new(),
             minimum_level: minimum_level(has_second_factor, settings),
             reachable_level: strongest.level(),
         })
@@ -124,6 +133,21 @@ impl Principal {
         }
     }
 
+    /// Like [`Self::explain`], for an application without path rules. One that uses RADIUS also needs an authenticator
+    /// app or a hardware token, and must not be locked for the account.
+    pub fn explain_application(&self, application: &Application, now: Timestamp) -> AccessVerdict {
+        let verdict = self.explain(&application.requirement, now);
+        if application.radius().is_none() || !verdict.is_entitled() {
+            verdict
+        } else if self.locked_applications.contains(&application.id) {
+            AccessVerdict::Locked
+        } else if self.has_authenticator {
+            verdict
+        } else {
+            AccessVerdict::NoAuthenticator
+        }
+    }
+
     /// Returns the worst verdict for the requirements of one request. Without any, the request is public.
     pub(crate) fn explain_all<'r>(
         &self,
@@ -133,6 +157,12 @@ impl Principal {
         let verdicts = requirements.into_iter().map(|requirement| self.explain(requirement, now));
         verdicts.min_by_key(|verdict| (verdict.is_entitled(), verdict.is_allowed())).unwrap_or(AccessVerdict::Public)
     }
+}
+
+/// Returns the kinds of the user's usable authenticator apps and hardware tokens.
+pub(crate) fn code_kinds(user: &User) -> Vec<FactorKind> {
+    let is_usable = |kind: &FactorKind| user.factors.iter().any(|it| it.kind == *kind && it.confirmed_at.is_some());
+    [totp::KIND, hotp::KIND].into_iter().filter(is_usable).collect()
 }
 
 const fn minimum_level(has_second_factor: bool, settings: &Settings) -> u8 {
@@ -158,6 +188,10 @@ pub enum AccessVerdict {
     /// The account has not proved its address, or the rule lists its email domain and no email code was verified for 90
     /// days. The gate asks for one.
     MailboxNotVerified,
+    /// The application uses RADIUS, and the account has neither an authenticator app nor a hardware token.
+    NoAuthenticator,
+    /// Failed attempts over RADIUS have locked the application for the account.
+    Locked,
 }
 
 impl AccessVerdict {
@@ -176,6 +210,8 @@ impl AccessVerdict {
             Self::NotListed { groups } => t!("access-not-in-group", groups = groups.join(", ")),
             Self::LevelTooLow { level, reachable } => t!("access-level-too-low", level = level, reachable = reachable),
             Self::MailboxNotVerified => t!("access-mailbox"),
+            Self::NoAuthenticator => t!("access-no-authenticator"),
+            Self::Locked => t!("access-locked"),
         }
     }
 
@@ -188,13 +224,19 @@ impl AccessVerdict {
 /// An application, and whether an account can open it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ApplicationVerdict {
+    /// The id of the application.
+    #[serde(default)]
+    pub id: String,
     /// The name to show, such as `Wiki` or `wiki.example.org`.
     pub name: String,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub description: Option<String>,
-    /// The URL at which it starts.
-    pub url: String,
-    /// The verdict for that URL.
+    /// The URL at which it starts. Only an application that uses RADIUS can lack one.
+    pub url: Option<String>,
+    /// Whether it verifies codes over RADIUS, so that a browser cannot open it.
+    #[serde(default)]
+    pub uses_radius: bool,
+    /// The verdict for that URL, or for RADIUS.
     pub access: AccessVerdict,
     /// When a stricter level starts for which the account has no factor yet (RFC 3339).
     pub needs_factor_by: Option<String>,
@@ -228,15 +270,20 @@ impl Catalog {
         }
     }
 
-    /// Returns the applications that have a start page and restrict access, with the verdict for an account.
+    /// Returns the applications that restrict access and have a start page or use RADIUS, with the verdict for an
+    /// account.
     pub fn verdicts(&self, principal: &Principal, now: Timestamp) -> Vec<ApplicationVerdict> {
         let verdict = |application: &Application| {
             let (url, access) = self.explain_start(application, principal, now)?;
             let upcoming = unreachable_upcoming_level(application, principal).filter(|_| access.is_allowed());
-            Some(ApplicationVerdict {
+            let url = application.url.clone().or(url);
+            let uses_radius = application.radius().is_some();
+            (url.is_some() || uses_radius).then(|| ApplicationVerdict {
+                id: application.id.clone(),
                 name: application.name.clone(),
                 description: application.description.clone(),
-                url: application.url.clone().or(url)?,
+                url,
+                uses_radius,
                 needs_factor_by: upcoming.map(|upcoming| upcoming.from.rfc3339()),
                 access,
             })
@@ -261,7 +308,7 @@ impl Catalog {
         });
         let verdict = match &target {
             Some(target) => self.explain_url(principal, target, now),
-            None => principal.explain(&application.requirement, now),
+            None => principal.explain_application(application, now),
         };
         let at_target = target.and_then(|it| self.requirements(&it, &Method::get()).ok()??.0.first().copied());
         let requirement = at_target.unwrap_or(&application.requirement);
@@ -304,6 +351,7 @@ impl Catalog {
             Connection::OpenId(openid) => {
                 return Some((openid.origin(), principal.explain(&application.requirement, now)));
             }
+            Connection::Radius(_) => return Some((None, principal.explain_application(application, now))),
             Connection::ReverseProxy(proxy) => proxy,
         };
         let urls = proxy.urls().into_iter().filter(|url| proxy.hosts.first().is_some_and(|it| it.name() == url.host()));

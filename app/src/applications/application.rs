@@ -7,6 +7,7 @@ use utoipa::ToSchema;
 
 use super::openid::OpenIdConnection;
 use super::proxy::ProxyConnection;
+use super::radius::RadiusConnection;
 use crate::audit::AuditedApplication;
 
 /// An application. `G` identifies a group: by name, and in the store by id. `C` is the connection.
@@ -33,6 +34,18 @@ pub type OpenIdApplication = Application<GroupName, OpenIdConnection>;
 pub enum Connection<G = GroupName> {
     OpenId(OpenIdConnection),
     ReverseProxy(ProxyConnection<G>),
+    Radius(RadiusConnection),
+}
+
+impl<G> Connection<G> {
+    /// Returns whether the application authenticates with a secret.
+    pub const fn has_secret(&self) -> bool {
+        match self {
+            Self::OpenId(openid) => !openid.is_public(),
+            Self::ReverseProxy(_) => false,
+            Self::Radius(_) => true,
+        }
+    }
 }
 
 /// Where an application is defined. Only those in the store can be changed while Postern runs.
@@ -100,6 +113,7 @@ impl<G> Application<G> {
         let connection = match &self.connection {
             Connection::OpenId(openid) => Connection::OpenId(openid.clone()),
             Connection::ReverseProxy(proxy) => Connection::ReverseProxy(proxy.map_groups(convert)),
+            Connection::Radius(radius) => Connection::Radius(radius.clone()),
         };
         self.with(self.requirement.map_groups(convert), connection)
     }
@@ -110,6 +124,10 @@ impl<G> Application<G> {
 
     pub const fn proxy(&self) -> Option<&ProxyConnection<G>> {
         if let Connection::ReverseProxy(proxy) = &self.connection { Some(proxy) } else { None }
+    }
+
+    pub const fn radius(&self) -> Option<&RadiusConnection> {
+        if let Connection::Radius(radius) = &self.connection { Some(radius) } else { None }
     }
 }
 
@@ -125,6 +143,7 @@ impl Application {
         self.url.clone().or_else(|| match &self.connection {
             Connection::OpenId(openid) => openid.origin(),
             Connection::ReverseProxy(proxy) => proxy.urls().first().map(ToString::to_string),
+            Connection::Radius(_) => None,
         })
     }
 

@@ -1,10 +1,12 @@
 //! All applications and groups at one moment, arranged for the lookups that requests make.
 
 use std::collections::{BTreeMap, HashMap};
+use std::net::IpAddr;
 use std::sync::Arc;
 
+use ipnet::IpNet;
 use postern_core::engine::InternalError;
-use postern_core::model::{GroupId, Timestamp};
+use postern_core::model::{GroupId, RadiusFailures, Timestamp};
 use postern_core::port::Revision;
 use postern_core::rules::gate::{HostPattern, Method, Requirement, Rules, Target, Unmatched};
 use serde::{Deserialize, Serialize};
@@ -12,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use super::application::{Application, OpenIdApplication, Source};
 use super::declarations::{Declarations, GateSettings, host_id};
 use super::groups::Groups;
+use super::radius::RadiusConnection;
 use crate::backend::Settings;
 use crate::sort::CompactSort as _;
 
@@ -36,6 +39,8 @@ pub struct Catalog {
     by_id: HashMap<String, Arc<Application>>,
     clients: HashMap<String, Arc<OpenIdApplication>>,
     stored_hosts: HashMap<String, StoredHost>,
+    /// The source ranges of all RADIUS clients, narrowest first.
+    radius_clients: Vec<(IpNet, Arc<Application>)>,
     /// When the next upcoming level starts, which outdates this catalog.
     pub(super) valid_until: Option<Timestamp>,
 }
@@ -97,6 +102,7 @@ impl Catalog {
         Self {
             portal_host: origin.map(|origin| origin.host().to_owned()).unwrap_or_default(),
             stored_hosts: stored_hosts(&applications, &declarations.gate.rules),
+            radius_clients: radius_clients(&applications),
             valid_until: applications.iter().filter_map(|it| Some(it.upcoming_level?.from)).min(),
             declarations,
             stored,
@@ -162,6 +168,29 @@ impl Catalog {
         self.by_id.get(&host_id(closest)).map(Arc::as_ref)
     }
 
+    /// Returns the application with the narrowest range of RADIUS clients that contains a source address. A range that
+    /// two applications claim, as after a restore, belongs to neither.
+    pub(crate) fn radius_application(&self, source: IpAddr) -> Option<(&Application, &RadiusConnection)> {
+        let mut matches = self.radius_clients.iter().filter(|(range, _)| range.contains(&source));
+        let (range, application) = matches.next()?;
+        let is_contested = matches.next().is_some_and(|(next, _)| next == range);
+        (!is_contested).then_some((application, application.radius()?))
+    }
+
+    /// Returns a range of RADIUS clients that another application has too, with the name of that application.
+    pub(crate) fn contested_radius_client(&self, application: &Application) -> Option<(String, String)> {
+        let clients = &application.radius()?.clients;
+        let mut others = self.radius_clients.iter().filter(|(_, other)| other.id != application.id);
+        let (range, other) = others.find(|(range, _)| clients.contains(range))?;
+        Some((range.to_string(), other.name.clone()))
+    }
+
+    /// Returns the names of the applications that an account's failures have locked.
+    pub(crate) fn locked_names(&self, failures: &RadiusFailures) -> Vec<String> {
+        let locked = self.applications().filter(|application| failures.is_locked(&application.id));
+        locked.map(|application| application.name.clone()).collect()
+    }
+
     /// Returns the rules of the rules file, and those of each stored application.
     pub(crate) fn all_rules(&self) -> Vec<Rules> {
         let stored = self.applications().filter(|it| it.source == Source::Store).filter_map(Application::rules);
@@ -208,6 +237,16 @@ impl Catalog {
         let hosts = proxy.into_iter().flat_map(|proxy| &proxy.hosts).map(HostPattern::name);
         hosts.filter_map(|host| Some((host.to_owned(), problem(host)?))).collect()
     }
+}
+
+fn radius_clients(applications: &[Arc<Application>]) -> Vec<(IpNet, Arc<Application>)> {
+    let mut clients = Vec::new();
+    for application in applications {
+        let ranges = application.radius().into_iter().flat_map(|radius| &radius.clients);
+        clients.extend(ranges.map(|range| (*range, Arc::clone(application))));
+    }
+    clients.sort_unstable_by_key(|(range, _)| std::cmp::Reverse(range.prefix_len()));
+    clients
 }
 
 fn stored_hosts(applications: &[Arc<Application>], file: &Rules) -> HashMap<String, StoredHost> {

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::model::Timestamp;
 use postern_core::model::typed_text::display_name;
+use postern_core::model::{Secret, Timestamp};
 use postern_core::rules::gate::{HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
@@ -15,6 +15,7 @@ use super::algorithm::Algorithm;
 use super::application::{Application, Connection, Source, UpcomingLevel};
 use super::openid::{DEFAULT_REFRESH_LIFETIME, OpenIdConnection, SecretHash, is_redirect_uri, is_web_url};
 use super::proxy::{PathAccess, PathRule, ProxyConnection};
+use super::radius::{RADIUS_LEVEL, RadiusConnection, parse_client};
 use super::scope::Scope;
 use crate::import::{non_blank, quoted};
 use crate::users::checked_name;
@@ -24,13 +25,16 @@ const MAX_DESCRIPTION_CHARS: usize = 200;
 pub(crate) const MAX_MEMBERS: usize = 50;
 /// The maximum number of hosts, of URIs of each kind, and of the methods of a path rule.
 const MAX_ENTRIES: usize = 10;
+const MAX_RADIUS_CLIENTS: usize = 50;
+const MIN_RADIUS_SECRET_BYTES: usize = 32;
 const MAX_PATH_RULES: usize = 20;
 const MAX_PATH_BYTES: usize = 256;
 const FRESHNESS: RangeInclusive<Duration> = Duration::from_secs(30)..=Duration::from_hours(30 * 24);
 const REFRESH_LIFETIMES: RangeInclusive<Duration> = Duration::from_hours(1)..=Duration::from_hours(365 * 24);
 
-/// The settings of an application. It has either `hosts` or `redirect_uris`. A member that is missing or null gets its
-/// default, or in a change stays as it is; an empty text or list removes a setting. Unknown members are refused.
+/// The settings of an application. It has one of `hosts`, `redirect_uris` and `radius_clients`. A member that is missing
+/// or null gets its default, or in a change stays as it is; an empty text or list removes a setting. Unknown members are
+/// refused.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = ApplicationSettings, example = json!({
@@ -74,6 +78,10 @@ pub struct ApplicationFields {
     pub refresh_lifetime: Option<u64>,
     /// OpenID Connect: whether redirect URIs may use http on a private network.
     pub allow_http: Option<bool>,
+    /// RADIUS: up to 50 source addresses of its clients, each an IP address or a CIDR range. The level is always 2.
+    pub radius_clients: Option<Vec<String>>,
+    /// RADIUS: whether requests without a Message-Authenticator are dropped. Default: true.
+    pub require_message_authenticator: Option<bool>,
 }
 
 /// A rule for one path of an application. `who`, `level` and `fresh` follow the application unless they are given.
@@ -123,6 +131,11 @@ pub enum InvalidField {
     Algorithm,
     Scopes,
     RefreshLifetime,
+    RadiusClients,
+    /// RADIUS has one level.
+    RadiusLevel,
+    /// A RADIUS application has no shared secret.
+    RadiusSecret,
     /// The setting of this name belongs to another kind of connection.
     OfOtherConnection(String),
 }
@@ -135,7 +148,7 @@ impl InvalidField {
             Self::Description => "description",
             Self::Url => "url",
             Self::Who => "who",
-            Self::Level => "level",
+            Self::Level | Self::RadiusLevel => "level",
             Self::LevelFrom => "level_from",
             Self::Fresh => "fresh",
             Self::Hosts => "hosts",
@@ -147,6 +160,8 @@ impl InvalidField {
             Self::Algorithm => "algorithm",
             Self::Scopes => "scopes",
             Self::RefreshLifetime => "refresh_lifetime",
+            Self::RadiusClients => "radius_clients",
+            Self::RadiusSecret => "secret",
             Self::OfOtherConnection(name) => name,
         }
     }
@@ -171,6 +186,9 @@ impl InvalidField {
             Self::Algorithm => t!("application-expects-algorithm"),
             Self::Scopes => t!("application-expects-scopes"),
             Self::RefreshLifetime => t!("application-expects-refresh-lifetime"),
+            Self::RadiusClients => t!("application-expects-radius-clients"),
+            Self::RadiusLevel => t!("application-expects-radius-level"),
+            Self::RadiusSecret => t!("application-expects-radius-secret"),
             Self::OfOtherConnection(_) => t!("application-expects-other-connection"),
         }
     }
@@ -182,7 +200,7 @@ impl ApplicationFields {
         BASE64URL_NOPAD.encode(&Sha256::digest(serde_json::json!(self).to_string())[..12])
     }
 
-    /// Returns a new application. `secret` is that of a confidential client.
+    /// Returns a new application. `secret` is that of a confidential client, or the shared secret of RADIUS.
     ///
     /// # Errors
     /// Names the first invalid field.
@@ -192,6 +210,9 @@ impl ApplicationFields {
         }
         let connection = if self.hosts.is_some() {
             Connection::ReverseProxy(self.proxy()?)
+        } else if self.radius_clients.is_some() {
+            let secret = secret.filter(|it| it.len() >= MIN_RADIUS_SECRET_BYTES).ok_or(InvalidField::RadiusSecret)?;
+            Connection::Radius(self.radius(Secret::new(secret.to_owned()), None)?)
         } else {
             Connection::OpenId(self.openid(secret.map(SecretHash::of), None)?)
         };
@@ -208,6 +229,10 @@ impl ApplicationFields {
         let connection = match &current.connection {
             Connection::OpenId(openid) => Connection::OpenId(fields.openid(openid.secret, openid.previous_secret)?),
             Connection::ReverseProxy(_) => Connection::ReverseProxy(fields.proxy()?),
+            Connection::Radius(_) if upcoming_level.is_some() => return Err(InvalidField::RadiusLevel),
+            Connection::Radius(radius) => {
+                Connection::Radius(fields.radius(radius.secret.clone(), radius.previous_secret.clone())?)
+            }
         };
         Ok(Application { upcoming_level, ..fields.application(current.id.clone(), current.source, connection)? })
     }
@@ -248,6 +273,8 @@ impl ApplicationFields {
             scopes: self.scopes.or(other.scopes),
             refresh_lifetime: self.refresh_lifetime.or(other.refresh_lifetime),
             allow_http: self.allow_http.or(other.allow_http),
+            radius_clients: self.radius_clients.or(other.radius_clients),
+            require_message_authenticator: self.require_message_authenticator.or(other.require_message_authenticator),
         }
     }
 
@@ -280,16 +307,8 @@ impl ApplicationFields {
     }
 
     fn proxy(&self) -> Result<ProxyConnection, InvalidField> {
-        refuse_given(&[
-            ("redirect_uris", self.redirect_uris.is_some()),
-            ("public", self.public.is_some()),
-            ("post_logout_redirect_uris", self.post_logout_redirect_uris.is_some()),
-            ("backchannel_logout_uri", self.backchannel_logout_uri.is_some()),
-            ("algorithm", self.algorithm.is_some()),
-            ("scopes", self.scopes.is_some()),
-            ("refresh_lifetime", self.refresh_lifetime.is_some()),
-            ("allow_http", self.allow_http.is_some()),
-        ])?;
+        self.refuse_openid_settings()?;
+        self.refuse_radius_settings()?;
         let exact = |text: &str| HostPattern::parse(text).ok().filter(|host| matches!(host, HostPattern::Exact(_)));
         let hosts = list(self.hosts.as_deref().unwrap_or_default(), MAX_ENTRIES, exact);
         let paths = self.paths.as_deref().unwrap_or_default();
@@ -308,7 +327,8 @@ impl ApplicationFields {
         secret: Option<SecretHash>,
         previous_secret: Option<SecretHash>,
     ) -> Result<OpenIdConnection, InvalidField> {
-        refuse_given(&[("hosts", self.hosts.is_some()), ("paths", self.paths.is_some())])?;
+        self.refuse_proxy_settings()?;
+        self.refuse_radius_settings()?;
         if self.public.unwrap_or_default() != secret.is_none() {
             return Err(InvalidField::Public);
         }
@@ -340,6 +360,51 @@ impl ApplicationFields {
             allows_http,
         })
     }
+
+    fn radius(
+        &self,
+        secret: Secret<String>,
+        previous_secret: Option<Secret<String>>,
+    ) -> Result<RadiusConnection, InvalidField> {
+        self.refuse_openid_settings()?;
+        self.refuse_proxy_settings()?;
+        // Every login verifies a code.
+        refuse_given(&[("fresh", self.fresh.is_some_and(|secs| secs > 0))])?;
+        if self.level.is_some_and(|level| level != RADIUS_LEVEL) {
+            return Err(InvalidField::RadiusLevel);
+        }
+        let clients = list(self.radius_clients.as_deref().unwrap_or_default(), MAX_RADIUS_CLIENTS, parse_client);
+        Ok(RadiusConnection {
+            clients: clients.filter(|clients| !clients.is_empty()).ok_or(InvalidField::RadiusClients)?,
+            secret,
+            previous_secret,
+            requires_message_authenticator: self.require_message_authenticator.unwrap_or(true),
+        })
+    }
+
+    fn refuse_openid_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[
+            ("redirect_uris", self.redirect_uris.is_some()),
+            ("public", self.public.is_some()),
+            ("post_logout_redirect_uris", self.post_logout_redirect_uris.is_some()),
+            ("backchannel_logout_uri", self.backchannel_logout_uri.is_some()),
+            ("algorithm", self.algorithm.is_some()),
+            ("scopes", self.scopes.is_some()),
+            ("refresh_lifetime", self.refresh_lifetime.is_some()),
+            ("allow_http", self.allow_http.is_some()),
+        ])
+    }
+
+    fn refuse_proxy_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[("hosts", self.hosts.is_some()), ("paths", self.paths.is_some())])
+    }
+
+    fn refuse_radius_settings(&self) -> Result<(), InvalidField> {
+        refuse_given(&[
+            ("radius_clients", self.radius_clients.is_some()),
+            ("require_message_authenticator", self.require_message_authenticator.is_some()),
+        ])
+    }
 }
 
 impl PathRuleFields {
@@ -367,6 +432,7 @@ impl From<&Application> for ApplicationFields {
         let Application { requirement, upcoming_level, .. } = application;
         let openid = application.openid();
         let proxy = application.proxy();
+        let radius = application.radius();
         Self {
             name: Some(application.name.clone()),
             description: application.description.clone(),
@@ -385,6 +451,8 @@ impl From<&Application> for ApplicationFields {
             scopes: openid.map(|openid| openid.scopes.iter().map(|scope| scope.name().to_owned()).collect()),
             refresh_lifetime: openid.map(|openid| openid.refresh_lifetime.as_secs()),
             allow_http: openid.map(|openid| openid.allows_http),
+            radius_clients: radius.map(|radius| texts(&radius.clients)),
+            require_message_authenticator: radius.map(|radius| radius.requires_message_authenticator),
         }
     }
 }

@@ -3,7 +3,7 @@
 //! | file | contents |
 //! |---|---|
 //! | `application` | what all applications have |
-//! | `openid`, `scope`, `algorithm`, `proxy` | their connections: OpenID Connect, or a reverse proxy |
+//! | `openid`, `scope`, `algorithm`, `proxy`, `radius` | their connections: OpenID Connect, a reverse proxy or RADIUS |
 //! | `fields` | an application as operators write it, and its validation |
 //! | `declarations` | those of the configuration files |
 //! | `groups` | the groups, by id and by name |
@@ -23,11 +23,13 @@ mod groups;
 mod monitor;
 mod openid;
 mod proxy;
+mod radius;
 mod registry;
 mod scope;
 pub(crate) mod tables;
 mod warnings;
 
+pub(crate) use access::code_kinds;
 pub use access::{AccessVerdict, ApplicationAccess, ApplicationVerdict, Principal};
 pub use algorithm::Algorithm;
 pub use application::{Application, Connection, OpenIdApplication, Source, UpcomingLevel};
@@ -40,6 +42,7 @@ pub use monitor::Monitor;
 pub use openid::OpenIdConnection;
 pub(crate) use openid::{DEFAULT_REFRESH_LIFETIME, SecretHash};
 pub use proxy::{PathAccess, PathRule, ProxyConnection};
+pub use radius::{RADIUS_LEVEL, RadiusConnection};
 pub use registry::{Registry, ReloadError};
 pub use scope::{Scope, Scopes};
 pub use tables::RefusedRequest;

@@ -34,6 +34,15 @@ pub enum Warning {
     },
     /// The secret that was replaced still works.
     PreviousSecret,
+    /// It uses RADIUS, and `radius.address` is not set.
+    RadiusOff,
+    /// It answers RADIUS requests that are not signed.
+    MessageAuthenticatorNotRequired,
+    /// The application of this name has the same range of RADIUS clients, which therefore get no answer.
+    RadiusClientTaken {
+        client: String,
+        name: String,
+    },
 }
 
 impl Warning {
@@ -48,6 +57,12 @@ impl Warning {
             Self::Host { host, problem } => format!("{} {}", problem.describe(host), t!("application-warning-host")),
             Self::OpenedPath { path } => t!("application-warning-opened-path", path = path),
             Self::PreviousSecret => t!("application-warning-previous-secret"),
+            Self::RadiusOff => t!("application-warning-radius-off"),
+            Self::MessageAuthenticatorNotRequired => t!("application-warning-message-authenticator"),
+            Self::RadiusClientTaken { client, name } => {
+                let problem = t!("application-radius-client-taken", client = client, name = name);
+                format!("{problem} {}", t!("application-warning-radius-client"))
+            }
         }
     }
 }
@@ -75,6 +90,18 @@ impl Catalog {
         warnings.extend(opened.map(|path| Warning::OpenedPath { path: path.to_string() }));
         let hosts = self.host_problems(application).into_iter();
         warnings.extend(hosts.map(|(host, problem)| Warning::Host { host, problem }));
+        warnings.extend(self.radius_warnings(application, settings));
+        warnings
+    }
+
+    fn radius_warnings(&self, application: &Application, settings: &Settings) -> Vec<Warning> {
+        let Some(radius) = application.radius() else { return Vec::new() };
+        let contested = self.contested_radius_client(application);
+        let mut warnings = Vec::new();
+        warnings.extend(settings.radius_address.is_none().then_some(Warning::RadiusOff));
+        warnings.extend(contested.map(|(client, name)| Warning::RadiusClientTaken { client, name }));
+        warnings.extend((!radius.requires_message_authenticator).then_some(Warning::MessageAuthenticatorNotRequired));
+        warnings.extend(radius.previous_secret.as_ref().map(|_| Warning::PreviousSecret));
         warnings
     }
 }
