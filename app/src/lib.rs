@@ -28,6 +28,7 @@
 //! | [`applications`] | the protected applications and the groups, and who may open what |
 //! | [`gate`] | forward auth for other applications, app passwords |
 //! | [`oidc`] | the OpenID provider |
+//! | [`radius`] | codes over RADIUS, for SSH servers and VPNs |
 //! | [`clients`] | the MFA API for services that verify their own users |
 //! | [`vault`] | authenticator entries that people encrypt in their browser |
 //! | [`quorum`] | a TOTP secret that is shared among custodians |
@@ -69,6 +70,7 @@ pub mod oidc;
 #[cfg(test)]
 mod page_tests;
 pub mod quorum;
+pub mod radius;
 pub mod reference;
 pub mod sample_company;
 mod services;

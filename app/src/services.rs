@@ -19,6 +19,7 @@ use crate::gate::Gate;
 use crate::hardware_tokens::HardwareTokens;
 use crate::maintenance::{Certificates, Maintenance, OpenError, StoreIdentity, open_store};
 use crate::oidc::Provider;
+use crate::radius::Radius;
 use crate::sample_company::{SampleCompany, UseCases};
 use crate::session::{Notes, Submissions};
 use crate::setup::Setup;
@@ -61,6 +62,7 @@ pub struct Services {
     pub monitor: Monitor,
     pub gate: Gate,
     pub oidc: Provider,
+    pub radius: Radius,
     pub hardware_tokens: HardwareTokens,
     /// Is off until the server [connects](DirectorySync::connect) a directory.
     pub directory: DirectorySync,
@@ -136,6 +138,14 @@ impl Services {
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
         Self {
             setup: Setup::new(backend.clone(), users.clone(), people, audit.clone()),
+            radius: Radius::new(
+                backend.clone(),
+                users.clone(),
+                repository.clone(),
+                audit.clone(),
+                registry.clone(),
+                monitor.clone(),
+            ),
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(users.clone()),
             hotp: HotpService::new(users.clone()),

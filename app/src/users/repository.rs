@@ -104,6 +104,32 @@ impl UserRepository {
         Ok(has_key.then_some(FoundAccount { id, user }))
     }
 
+    /// Returns the account that has this user name or address now, and the revision of its record.
+    pub(crate) async fn find_by_login(
+        &self,
+        text: &str,
+        now: Timestamp,
+    ) -> Result<Option<(FoundAccount, Revision)>, InternalError> {
+        let name = text.parse::<UserName>().ok();
+        let address = text.parse::<EmailAddress>().ok();
+        let id = match (&name, &address) {
+            (Some(name), _) => self.find_by_name(name).await?,
+            (None, Some(address)) => {
+                let key = tables::address(&self.backend.lookup, &address.normalized());
+                self.backend.records.load(&key, now).await?.map(|(entry, _)| entry.user)
+            }
+            (None, None) => None,
+        };
+        let Some(id) = id else { return Ok(None) };
+        let Some((user, revision)) = self.load(id, now).await? else { return Ok(None) };
+        let is_current = match (&user.account, &address) {
+            (Some(_), Some(address)) => has_address(&user, address)?,
+            (Some(account), None) => Some(&account.user_name) == name.as_ref(),
+            (None, _) => false,
+        };
+        Ok(is_current.then_some((FoundAccount { id, user }, revision)))
+    }
+
     /// Returns the id of the account that has or had a user name.
     pub(crate) async fn find_by_name(&self, name: &UserName) -> Result<Option<UserId>, InternalError> {
         let key = tables::user_name(&self.backend.lookup, name);

@@ -20,7 +20,7 @@ use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::Factors;
 use postern_core::model::{
-    ActivityCategory, EmailAddress, FactorKind, FactorStrength, Refusal, SessionContext, Timestamp, User, UserId,
+    ActivityCategory, EmailAddress, Event, FactorKind, FactorStrength, Refusal, SessionContext, Timestamp, User, UserId,
 };
 use postern_core::port::{Expect, Lane, LogEntry, NewJob, Revision};
 
@@ -283,6 +283,11 @@ impl Users {
         // Without a condition there is no conflict.
         tx.commit().await?;
         Ok(())
+    }
+
+    /// Adds an entry to the activity log of an account, without changing the account.
+    pub(crate) async fn log_event(&self, id: UserId, event: &Event) -> Result<(), InternalError> {
+        Ok(self.backend.store.append(self.recorders.activity.external_event(id, event)?, event.at).await?)
     }
 
     /// Releases a former address for sign-up. `owner` is `None` for operators.
