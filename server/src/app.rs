@@ -36,7 +36,7 @@ use crate::config::{BackupSettings, CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::ldap::{LdapReader, ReadLimits};
 use crate::listener::acme::{self, AcmeClient};
-use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind};
+use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error};
 use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
 use crate::middleware::headers;
 use crate::platform::{SystemClock, SystemEntropy};
@@ -44,7 +44,7 @@ use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
-use crate::{applications, audit, directory, logout, upkeep};
+use crate::{applications, audit, directory, logout, radius, upkeep};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -110,6 +110,7 @@ pub struct App {
     /// All routes behind the edge service. Can be called without a listener.
     pub router: Router,
     pub metrics_address: Option<SocketAddr>,
+    pub radius_address: Option<SocketAddr>,
     pub services: Arc<Services>,
     pub(crate) store: OpenStore,
     pub(crate) health: Health,
@@ -172,12 +173,24 @@ impl App {
             is_main: true,
         };
         let router = Router::new();
-        let metrics_address = None;
-        let mut app = Self { router, metrics_address, services, store, health, mail, listener, tasks };
+        let mut app = Self {
+            router,
+            metrics_address: None,
+            radius_address: None,
+            services,
+            store,
+            health,
+            mail,
+            listener,
+            tasks,
+        };
         app.set_up_routes(config, &platform, queue);
         app.set_up_store_tasks(config, &platform).await?;
         if let Some(address) = config.metrics_address {
             app.set_up_metrics(address, platform.logger).await?;
+        }
+        if let Some(address) = config.settings.radius_address {
+            app.set_up_radius(address).await?;
         }
         Ok(app)
     }
@@ -269,6 +282,19 @@ impl App {
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
         self.tasks.add(directory::update_metrics(self.services.directory.clone()));
+        Ok(())
+    }
+
+    async fn set_up_radius(&mut self, address: SocketAddr) -> Result<()> {
+        let socket =
+            radius::Socket::bind(address).await.map_err(|error| bind_error("radius.address", address, &error))?;
+        self.radius_address = Some(socket.local_addr()?);
+        let services = Arc::clone(&self.services);
+        let respond = move |source, datagram: Vec<u8>| {
+            let services = Arc::clone(&services);
+            async move { services.radius.respond(source, &datagram).await }
+        };
+        self.tasks.add_graceful(|shutdown| radius::serve(socket, respond, shutdown));
         Ok(())
     }
 

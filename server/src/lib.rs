@@ -17,6 +17,7 @@
 //! | `logout` | Delivers the back-channel logouts of OpenID Connect |
 //! | `directory` | The schedule and the metrics of directory runs |
 //! | `listener` | Connections, their limits, TLS and ACME |
+//! | `radius` | The UDP listener of RADIUS |
 //! | [`assets`] | The embedded stylesheet, icons and scripts |
 //! | [`health`] | `/healthz` and `/readyz` |
 //! | [`middleware`] | The edge service in front of the routes |
@@ -41,6 +42,7 @@ pub mod mail;
 pub mod middleware;
 pub mod platform;
 pub mod process;
+mod radius;
 pub mod router;
 pub mod store;
 pub mod telemetry;

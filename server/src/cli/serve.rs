@@ -86,6 +86,9 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     if let Some(address) = app.metrics_address {
         tracing::info!(%address, "serving metrics");
     }
+    if let Some(address) = app.radius_address {
+        tracing::info!(%address, "radius listening");
+    }
     let stop = app.shutdown_token().cancelled_owned();
     let commands = super::operator::listen(config, Arc::clone(&app.services), Arc::clone(&app.health.mail), stop);
     let store = app.store.store();

@@ -37,15 +37,18 @@ const TOO_MANY_CONNECTIONS: &[u8] = b"HTTP/1.1 503 Service Unavailable\r\nconnec
 
 /// Binds a socket. The error names the setting that the address came from.
 pub async fn bind(setting: &str, address: SocketAddr) -> anyhow::Result<TcpListener> {
-    TcpListener::bind(address).await.map_err(|error| {
-        let hint = match error.kind() {
-            ErrorKind::AddrInUse => "; stop the program that uses this port, or choose another one",
-            ErrorKind::PermissionDenied => "; ports below 1024 need root or CAP_NET_BIND_SERVICE",
-            ErrorKind::AddrNotAvailable => "; use 0.0.0.0 to listen on all interfaces",
-            _ => "",
-        };
-        anyhow!("{setting} {address}: {error}{hint}")
-    })
+    TcpListener::bind(address).await.map_err(|error| bind_error(setting, address, &error))
+}
+
+/// Explains why the address of a setting cannot be bound.
+pub fn bind_error(setting: &str, address: SocketAddr, error: &io::Error) -> anyhow::Error {
+    let hint = match error.kind() {
+        ErrorKind::AddrInUse => "; stop the program that uses this port, or choose another one",
+        ErrorKind::PermissionDenied => "; ports below 1024 need root or CAP_NET_BIND_SERVICE",
+        ErrorKind::AddrNotAvailable => "; use 0.0.0.0 to listen on all interfaces",
+        _ => "",
+    };
+    anyhow!("{setting} {address}: {error}{hint}")
 }
 
 /// Listener configuration.

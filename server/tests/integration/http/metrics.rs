@@ -195,9 +195,12 @@ fn metrics_in_docs_alerts_and_dashboard_match_registered_metrics() {
             && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'_')
             && !word.ends_with('_')
     };
-    let sources =
-        [include_str!("../../../src/telemetry/metrics.rs"), include_str!("../../../../app/core/src/metrics.rs")]
-            .concat();
+    let sources = [
+        include_str!("../../../src/telemetry/metrics.rs"),
+        include_str!("../../../../app/core/src/metrics.rs"),
+        include_str!("../../../../app/src/radius/service.rs"),
+    ]
+    .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
     let reference = include_str!("../../../../docs/reference/metrics-and-alerts.md");
     let rows = reference.lines().filter(|line| line.starts_with("| `p")).filter_map(|row| row.split('|').nth(1));
