@@ -1,4 +1,4 @@
-//! The `[[apps]]` tables of the configuration file: applications that sign people in with OpenID Connect.
+//! The `[[apps]]` tables of the configuration file: applications that use OpenID Connect or RADIUS.
 
 use std::path::PathBuf;
 
@@ -13,7 +13,7 @@ use super::table::ValueReader;
 
 pub(super) const KEY: &str = "apps";
 
-/// A secret is stored as a fast hash and guesses are not throttled, so it must be long.
+/// Guesses at a secret are not throttled, and one RADIUS packet allows them offline, so it must be long.
 const MIN_SECRET_CHARS: usize = 32;
 
 #[derive(Clone, Debug, Default)]
@@ -67,6 +67,7 @@ impl ConfiguredApps {
                 ("algorithm", _) => fields.algorithm = values.scalar(key, value, text),
                 ("scopes", _) => fields.scopes = Some(values.list(key, value, text)),
                 ("refresh_lifetime", _) => fields.refresh_lifetime = values.scalar(key, value, seconds),
+                ("radius_clients", _) => fields.radius_clients = Some(values.list(key, value, text)),
                 ("client_id", _) => client_id = values.scalar(key, value, parse_client_id),
                 ("client_secret", _) => {
                     secret = values.scalar(key, value, parse_secret);
@@ -79,13 +80,20 @@ impl ConfiguredApps {
                 }
                 ("public", DeValue::Boolean(value)) => fields.public = Some(*value),
                 ("allow_http", DeValue::Boolean(value)) => fields.allow_http = Some(*value),
-                ("public" | "allow_http", _) => values.error(key, value.span().start, "expected true or false"),
+                ("require_message_authenticator", DeValue::Boolean(value)) => {
+                    fields.require_message_authenticator = Some(*value);
+                }
+                ("public" | "allow_http" | "require_message_authenticator", _) => {
+                    values.error(key, value.span().start, "expected true or false");
+                }
                 _ => values.error(key, value.span().start, "unknown key; settings belong above the first [[apps]]"),
             }
         }
         let find = |name: &str| table.keys().find(|key| key.get_ref() == name).map(|key| key.span().start);
         let secrets = ["client_secret", "client_secret_file"].into_iter().filter_map(find).count();
-        if secrets + usize::from(fields.public == Some(true)) != 1 {
+        if fields.radius_clients.is_some() && secrets != 1 {
+            values.error(KEY, offset, "exactly one of client_secret and client_secret_file is required");
+        } else if secrets + usize::from(fields.public == Some(true)) != 1 {
             values.error(KEY, offset, "exactly one of client_secret, client_secret_file and public = true is required");
         }
         if find("client_id").is_none() {
@@ -100,6 +108,10 @@ impl ConfiguredApps {
             Ok(application) if is_taken(&application) => {
                 values.error(KEY, offset, "an earlier application has the same client_id or name");
             }
+            Ok(application) if self.applications.iter().any(|other| share_radius_client(other, &application)) => {
+                let offset = find("radius_clients").unwrap_or(offset);
+                values.error("apps.radius_clients", offset, "an earlier application has the same address or range");
+            }
             Ok(application) => self.applications.push(application),
             Err(field) => {
                 let key = format!("{KEY}.{}", field.name());
@@ -108,6 +120,11 @@ impl ConfiguredApps {
             }
         }
     }
+}
+
+fn share_radius_client(first: &Application, second: &Application) -> bool {
+    let (Some(first), Some(second)) = (first.radius(), second.radius()) else { return false };
+    first.clients.iter().any(|client| second.clients.contains(client))
 }
 
 /// An empty value is probably an unfilled placeholder, and must not select a default.

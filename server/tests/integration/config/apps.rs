@@ -157,3 +157,42 @@ fn file_with_a_client_secret_is_reported_if_others_can_read_it() {
         }
     }
 }
+
+/// Returns a valid RADIUS application on lines 1 to 5.
+fn ssh() -> String {
+    format!(
+        "[[apps]]
+        name = 'SSH'
+        client_id = 'ssh'
+        radius_clients = ['10.0.0.0/24']
+        client_secret = '{SECRET}'\n"
+    )
+}
+
+#[test]
+fn radius_application_requires_the_message_authenticator_by_default_and_hides_its_secret() {
+    for (line, is_required) in [("", true), ("require_message_authenticator = false", false)] {
+        let config = load_file(&(ssh() + line), variables(&[])).expect("a valid configuration");
+        let fields = ApplicationFields::from(&config.apps.applications[0]);
+        assert_eq!(fields.radius_clients, Some(vec!["10.0.0.0/24".to_owned()]));
+        assert_eq!(fields.require_message_authenticator, Some(is_required));
+        assert!(!format!("{config:?} {}", config.effective()).contains("hunter2"));
+    }
+}
+
+#[test]
+fn mistake_in_a_radius_application_is_reported_with_its_line() {
+    let change = |old: &str, new: &str| ssh().replace(old, new);
+    let other = change("SSH", "VPN").replace("ssh", "vpn");
+    for (text, expected) in [
+        (change("10.0.0.0/24", "10.0.0.5/24"), ["apps.radius_clients (", "line 4)", "IP addresses or ranges"]),
+        (change(SECRET, "hunter2"), ["apps.client_secret (", "line 5)", "at least 32"]),
+        (change("client_secret", "public = true #"), ["apps (", "line 1)", "client_secret and client_secret_file"]),
+        (ssh() + "level = 3", ["apps.level (", "line 6)", "always level 2"]),
+        (ssh() + "require_message_authenticator = 'no'", ["_authenticator (", "line 6)", "true or false"]),
+        (ssh() + "redirect_uris = ['https://example.org/']", ["apps.redirect_uris (", "line 6)", "invalid"]),
+        (other + &ssh(), ["apps.radius_clients (", "line 9)", "same address or range"]),
+    ] {
+        assert_errors_match(&errors(&text), &[&expected]);
+    }
+}
