@@ -173,7 +173,7 @@ async fn remove_application(
 
 /// Create a new client secret
 ///
-/// The previous secret works until it is removed.
+/// For a RADIUS application, this is its shared secret. The previous secret works until it is removed.
 #[utoipa::path(
     post,
     path = "/applications/{application}/secrets",

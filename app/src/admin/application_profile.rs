@@ -59,6 +59,37 @@ pub(super) struct ConnectionSettings {
     pub has_trusted_proxies: bool,
     pub cookie_domains: Vec<String>,
     pub remote_user: RemoteUser,
+    pub radius: RadiusServer,
+}
+
+/// Where a RADIUS client reaches the portal. Displays as `host:port`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct RadiusServer {
+    /// A name or an IP address, without brackets.
+    pub host: String,
+    pub port: u16,
+}
+
+impl RadiusServer {
+    /// The port of RFC 2865, which is shown while the listener is off.
+    const DEFAULT_PORT: u16 = 1812;
+
+    /// The host is that of the public origin, unless the listener is bound to one address.
+    fn of(settings: &Settings) -> Self {
+        let host = match settings.radius_address {
+            Some(address) if !address.ip().is_unspecified() => Some(address.ip().to_string()),
+            _ => Url::parse(&settings.origin).ok().and_then(|url| Some(url.host_str()?.replace(['[', ']'], ""))),
+        };
+        let port = settings.radius_address.map_or(Self::DEFAULT_PORT, |address| address.port());
+        Self { host: host.unwrap_or_default(), port }
+    }
+}
+
+impl fmt::Display for RadiusServer {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { host, port } = self;
+        if host.contains(':') { write!(formatter, "[{host}]:{port}") } else { write!(formatter, "{host}:{port}") }
+    }
 }
 
 /// Where a reverse proxy reaches the portal. Displays as `host:port`.
@@ -131,7 +162,7 @@ impl AdminService {
                 address: principal.address.normalized(),
                 is_invited: found.user.is_invited(),
                 level: principal.reachable_level,
-                verdict: principal.explain(&application.requirement, now),
+                verdict: principal.explain_application(application, now),
             }));
         }
         Ok(AdmittedPeople { items, next: page.next, total: page.total, offset: page.offset })
@@ -162,6 +193,7 @@ impl AdminService {
             has_trusted_proxies: self.backend.settings.has_trusted_proxies,
             cookie_domains: catalog.gate().cookie_domains.clone(),
             remote_user: catalog.gate().remote_user,
+            radius: RadiusServer::of(&self.backend.settings),
         })
     }
 }
@@ -169,6 +201,19 @@ impl AdminService {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn radius_server_is_the_public_host_unless_the_listener_has_one_address() {
+        let server = |address: &str| {
+            let origin = "https://mfa.example.org:8443".into();
+            RadiusServer::of(&Settings { origin, radius_address: address.parse().ok(), ..Settings::default() })
+                .to_string()
+        };
+        assert_eq!(server(""), "mfa.example.org:1812");
+        assert_eq!(server("[::]:11812"), "mfa.example.org:11812");
+        assert_eq!(server("10.0.0.2:1812"), "10.0.0.2:1812");
+        assert_eq!(server("[2001:db8::2]:1812"), "[2001:db8::2]:1812");
+    }
 
     #[test]
     fn proxy_reaches_the_listen_address_unless_the_portal_terminates_tls() {

@@ -1,6 +1,6 @@
 //! Registering, changing and inspecting applications.
 
-use data_encoding::HEXLOWER;
+use data_encoding::{BASE32_NOPAD, HEXLOWER};
 use postern_core::engine::Transaction;
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{GroupId, GroupName, Secret, Timestamp};
@@ -13,8 +13,8 @@ use super::error::{AdminRefusal, MAX_APPLICATIONS, Result};
 use super::impact::Impact;
 use super::service::{AccountRef, AdminService};
 use crate::applications::{
-    AccessVerdict, Application, ApplicationFields, Catalog, Connection, OpenIdConnection, RefusedRequest, SecretHash,
-    Source, UpcomingLevel, Warning,
+    AccessVerdict, Application, ApplicationFields, Catalog, Connection, RefusedRequest, SecretHash, Source,
+    UpcomingLevel, Warning,
 };
 use crate::audit::{Action, AuditEvent, detail};
 use crate::oidc::{Claims, Provider};
@@ -26,6 +26,8 @@ pub enum ConnectionKind {
     OpenId,
     #[serde(rename = "reverse-proxy")]
     ReverseProxy,
+    #[serde(rename = "radius")]
+    Radius,
 }
 
 /// An application, without its secret.
@@ -103,7 +105,7 @@ pub struct ApplicationChange {
     pub digest: String,
 }
 
-/// What a new application is configured with. The secret is not stored.
+/// What a new application is configured with.
 #[derive(Clone, Debug, Serialize, ToSchema)]
 pub struct ApplicationCredentials {
     /// The id of the application.
@@ -115,6 +117,9 @@ pub struct ApplicationCredentials {
     /// The secret of a confidential client. It is not shown again.
     #[schema(value_type = Option<String>)]
     pub client_secret: Option<Secret<String>>,
+    /// The shared secret of RADIUS. It is not shown again.
+    #[schema(value_type = Option<String>)]
+    pub secret: Option<Secret<String>>,
     /// What may not be meant. Each has a `warning`.
     #[schema(value_type = Vec<Object>)]
     pub warnings: Vec<Warning>,
@@ -154,7 +159,7 @@ impl AdminService {
         let catalog = self.registry.refresh().await?;
         let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let found = self.find_account(account).await?;
-        let verdict = self.principal(&found.user, &catalog)?.explain(&application.requirement, self.backend.now());
+        let verdict = self.principal(&found.user, &catalog)?.explain_application(application, self.backend.now());
         Ok((verdict, Provider::preview_claims(found.id, &found.user, catalog.groups())?))
     }
 
@@ -166,7 +171,11 @@ impl AdminService {
     pub async fn register_application(&self, fields: &ApplicationFields) -> Result<ApplicationCredentials> {
         self.require(ManageAccounts)?;
         let id = HEXLOWER.encode(&self.backend.entropy.id::<[u8; 16]>());
-        let secret = (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_secret());
+        let secret = if fields.radius_clients.is_some() {
+            Some(self.new_shared_secret())
+        } else {
+            (fields.hosts.is_none() && fields.public != Some(true)).then(|| self.new_client_secret())
+        };
         let application = fields.create(id, Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
         let application = application.map_err(AdminRefusal::InvalidApplication)?;
         let mut tx = self.backend.begin();
@@ -272,15 +281,20 @@ impl AdminService {
     /// Fails if the operator may not manage accounts, or the application is not in the store, has no secret, or still
     /// has a previous one.
     pub async fn replace_application_secret(&self, application: &str) -> Result<ApplicationCredentials> {
-        let secret = self.new_secret();
-        let replace = |openid: &mut OpenIdConnection| {
-            if openid.previous_secret.is_some() {
-                return Err(AdminRefusal::PreviousSecretExists);
+        let replace = |connection: &mut Connection| match connection {
+            Connection::OpenId(openid) if !openid.is_public() && openid.previous_secret.is_none() => {
+                let secret = self.new_client_secret();
+                openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
+                Ok(secret)
             }
-            openid.previous_secret = openid.secret.replace(SecretHash::of(secret.expose()));
-            Ok(())
+            Connection::Radius(radius) if radius.previous_secret.is_none() => {
+                let secret = self.new_shared_secret();
+                radius.previous_secret = Some(std::mem::replace(&mut radius.secret, secret.clone()));
+                Ok(secret)
+            }
+            _ => Err(AdminRefusal::PreviousSecretExists),
         };
-        let changed = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
+        let (changed, secret) = self.change_secrets(application, Action::ApplicationSecretReplaced, replace).await?;
         Ok(self.credentials(&self.registry.last_known(), &changed, Some(secret)))
     }
 
@@ -289,31 +303,36 @@ impl AdminService {
     /// # Errors
     /// Fails if the operator may not manage accounts, or the application is not in the store or has no such secret.
     pub async fn remove_previous_secret(&self, application: &str) -> Result<()> {
-        let remove = |openid: &mut OpenIdConnection| {
-            openid.previous_secret.take().map(drop).ok_or(AdminRefusal::NoPreviousSecret)
+        let remove = |connection: &mut Connection| {
+            let removed = match connection {
+                Connection::OpenId(openid) => openid.previous_secret.take().map(drop),
+                Connection::Radius(radius) => radius.previous_secret.take().map(drop),
+                Connection::ReverseProxy(_) => None,
+            };
+            removed.ok_or(AdminRefusal::NoPreviousSecret)
         };
         self.change_secrets(application, Action::ApplicationSecretRemoved, remove).await.map(drop)
     }
 
-    async fn change_secrets(
+    async fn change_secrets<T>(
         &self,
         application: &str,
         action: Action,
-        change: impl Fn(&mut OpenIdConnection) -> Result<(), AdminRefusal>,
-    ) -> Result<Application> {
+        change: impl Fn(&mut Connection) -> Result<T, AdminRefusal>,
+    ) -> Result<(Application, T)> {
         self.require(ManageAccounts)?;
         let mut tx = self.backend.begin();
         loop {
             let catalog = self.registry.read(&mut tx).await?;
             let mut changed = find_stored(&catalog, application)?.clone();
-            match &mut changed.connection {
-                Connection::OpenId(openid) if !openid.is_public() => change(openid)?,
-                _ => return Err(AdminRefusal::NoSecret.into()),
+            if !changed.connection.has_secret() {
+                return Err(AdminRefusal::NoSecret.into());
             }
+            let outcome = change(&mut changed.connection)?;
             let event = self.application_event(action, &changed);
             self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
             if tx.commit().await? {
-                return Ok(changed);
+                return Ok((changed, outcome));
             }
         }
     }
@@ -366,6 +385,12 @@ impl AdminService {
         {
             return Err(AdminRefusal::InvalidHost { host, problem });
         }
+        let was_contested = current.and_then(|current| catalog.contested_radius_client(current));
+        if let Some((client, name)) =
+            catalog.contested_radius_client(application).filter(|it| Some(it) != was_contested.as_ref())
+        {
+            return Err(AdminRefusal::RadiusClientTaken { client, name });
+        }
         if current.is_none() && application.proxy().is_some() && !self.backend.settings.origin.starts_with("https:") {
             return Err(AdminRefusal::GateNeedsHttps);
         }
@@ -409,6 +434,7 @@ impl AdminService {
             connection: match application.connection {
                 Connection::OpenId(_) => ConnectionKind::OpenId,
                 Connection::ReverseProxy(_) => ConnectionKind::ReverseProxy,
+                Connection::Radius(_) => ConnectionKind::Radius,
             },
             source: application.source,
             level: application.requirement.level,
@@ -423,22 +449,31 @@ impl AdminService {
     }
 
     /// Returns 256 random bits in letters and digits, which every client sends unchanged.
-    fn new_secret(&self) -> Secret<String> {
+    fn new_client_secret(&self) -> Secret<String> {
         let bytes = Secret::new([(); 2].map(|()| self.backend.entropy.id::<[u8; 16]>()).concat());
         Secret::new(HEXLOWER.encode(bytes.expose()))
+    }
+
+    /// Returns 160 random bits in 32 letters and digits. Some RADIUS clients take no more characters.
+    fn new_shared_secret(&self) -> Secret<String> {
+        let mut bytes = zeroize::Zeroizing::new([0; 20]);
+        self.backend.entropy.fill(&mut *bytes);
+        Secret::new(BASE32_NOPAD.encode(&*bytes))
     }
 
     fn credentials(
         &self,
         catalog: &Catalog,
         application: &Application,
-        client_secret: Option<Secret<String>>,
+        secret: Option<Secret<String>>,
     ) -> ApplicationCredentials {
+        let (client_secret, secret) = if application.radius().is_some() { (None, secret) } else { (secret, None) };
         ApplicationCredentials {
             id: application.id.clone(),
             issuer: application.openid().map(|_| self.provider.issuer().to_owned()),
             client_id: application.openid().map(|_| application.id.clone()),
             client_secret,
+            secret,
             warnings: catalog.warnings(application, &self.backend.settings),
         }
     }

@@ -22,6 +22,7 @@ use super::inspect::second_factors;
 use super::last_email::{EmailStatus, LastEmail};
 use super::service::{AccountRef, AdminService, has_confirmed_key};
 use super::views::{Diagnosis, DisabledBy, Reason, SignInMethod};
+use crate::radius;
 use crate::users::records::RecoveryTicket;
 use crate::users::{FoundAccount, address_of, is_upheld, is_valid_invitation};
 
@@ -171,7 +172,24 @@ impl AdminService {
             (user.role().is_some() && !has_confirmed_key(user), Reason::RoleKeyNeeded),
         ];
         reasons.extend(others.into_iter().filter_map(|(applies, reason)| applies.then_some(reason)));
+        reasons.extend(self.radius_back_offs(found).await?);
         Ok(Findings { methods, reasons })
+    }
+
+    /// Returns a reason for each RADIUS application at which the account must wait. A lockout is reported as a verdict.
+    async fn radius_back_offs(&self, FoundAccount { id, user }: &FoundAccount) -> Result<Vec<Reason>, InternalError> {
+        let Some(Account { radius_failures, .. }) = &user.account else { return Ok(Vec::new()) };
+        let catalog = self.registry.current().await?;
+        let mut reasons = Vec::new();
+        for application in radius_failures.applications().filter_map(|id| catalog.find(id)) {
+            if !radius_failures.is_locked(&application.id)
+                && let Some(until) = radius::back_off_end(&self.backend, *id, &application.id).await?
+            {
+                let application = application.name.clone();
+                reasons.push(Reason::ApplicationWaits { application, until: until.rfc3339() });
+            }
+        }
+        Ok(reasons)
     }
 
     /// Returns the methods of an account that needs a second factor.

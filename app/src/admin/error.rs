@@ -74,6 +74,11 @@ pub enum AdminRefusal {
     GateNeedsHttps,
     /// The application is a public client, or behind a proxy.
     NoSecret,
+    /// The application of this name has the same range of RADIUS clients.
+    RadiusClientTaken {
+        client: String,
+        name: String,
+    },
     /// An application has at most two secrets.
     PreviousSecretExists,
     NoPreviousSecret,
@@ -176,6 +181,9 @@ impl AdminRefusal {
             Self::InvalidApplication(field) => invalid_because(field.name(), &field.expectation()),
             Self::InvalidHost { host, problem } => invalid_because("hosts", &problem.describe(host)),
             Self::GateNeedsHttps => t!("admin-refusal-gate-needs-https"),
+            Self::RadiusClientTaken { client, name } => {
+                invalid_because("radius_clients", &t!("application-radius-client-taken", client = client, name = name))
+            }
             Self::NoSecret => t!("admin-refusal-no-secret"),
             Self::PreviousSecretExists => t!("admin-refusal-previous-secret"),
             Self::NoPreviousSecret => t!("admin-refusal-no-previous-secret"),
@@ -291,6 +299,7 @@ impl ToProblem for AdminRefusal {
             | Self::NobodyChosen
             | Self::InvalidApplication(_)
             | Self::InvalidHost { .. }
+            | Self::RadiusClientTaken { .. }
             | Self::UnknownGroup { .. }
             | Self::InvalidFile { .. }
             | Self::Shared(Refusal::BadSetting(_)) => problem_kind::BAD_SETTING,

@@ -214,6 +214,7 @@ impl AdminService {
             sessions: sessions(user, self.backend.settings.session_timeouts, now).into_iter().map(session).collect(),
             devices: devices.unwrap_or_default().into_iter().map(Into::into).collect(),
             app_passwords: summary.app_passwords,
+            locked_applications: locked_applications(user, &catalog),
             admin_tokens: assurance::valid_admin_tokens(user, now).map(Into::into).collect(),
             older_events: activity.len().saturating_sub(MAX_EVENTS),
             activity: activity.iter().take(MAX_EVENTS).map(event).collect(),
@@ -244,6 +245,10 @@ impl AdminService {
 /// Returns the confirmed factors except the email address, including recovery codes.
 pub(super) fn second_factors(user: &User) -> impl Iterator<Item = &FactorRecord> {
     user.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
+}
+
+fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
+    user.account.as_ref().map(|account| catalog.locked_names(&account.radius_failures)).unwrap_or_default()
 }
 
 fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
@@ -286,6 +291,8 @@ fn event(event: &Event) -> EventView {
         what: event.kind.to_string(),
         factor: event.factor.to_string(),
         network: event.source.to_string(),
+        application: event.application.clone(),
+        reason: event.refusal.map(|refusal| refusal.name().to_owned()),
     }
 }
 

@@ -17,6 +17,7 @@ use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
 use crate::hardware_tokens::HardwareTokens;
 use crate::oidc::Provider;
+use crate::radius;
 use crate::upkeep::Upkeep;
 use crate::users::records::RecoveryTicket;
 use crate::users::{
@@ -77,7 +78,7 @@ impl AdminService {
         Self { operator, ..self.clone() }
     }
 
-    /// Resets the account's failed attempt counters, including those for email codes.
+    /// Resets the account's failed attempt counters, including those for email codes, and lifts its RADIUS lockouts.
     ///
     /// # Errors
     ///
@@ -87,6 +88,7 @@ impl AdminService {
         self.reset_email_code_failures(&found.user).await?;
         self.update_account(found.id, |edit| {
             self.reset_attempts(edit);
+            radius::clear_failures(edit);
             Ok(self.notified_change(AccountChange::Unblocked))
         })
         .await

@@ -191,6 +191,8 @@ pub struct AccountView {
     pub devices: Vec<DeviceView>,
     /// The number of app passwords.
     pub app_passwords: usize,
+    /// The names of the RADIUS applications that failed attempts have locked. `unblock` unlocks them.
+    pub locked_applications: Vec<String>,
     /// The account's tokens for the admin API that work, oldest first.
     pub admin_tokens: Vec<AdminTokenView>,
     /// The most recent events that the owner sees, newest first.
@@ -294,6 +296,10 @@ pub struct EventView {
     pub factor: String,
     /// Where the request came from.
     pub network: String,
+    /// The name that the application had, if the event concerns one.
+    pub application: Option<String>,
+    /// Why an attempt over RADIUS was refused, such as `wrong_code` or `locked`. Null for other events.
+    pub reason: Option<String>,
 }
 
 /// A reason why somebody cannot sign in, or cannot use the account fully.
@@ -322,6 +328,8 @@ pub enum Reason {
     FactorWaits { factor: String, until: String },
     /// The factor is locked out until the owner verifies another factor or an operator unblocks the account.
     FactorBlocked { factor: String },
+    /// The RADIUS application with this name is in backoff for the account after wrong codes.
+    ApplicationWaits { application: String, until: String },
     /// No usable second factor remains, so sign-in requires a recovery link.
     RecoveryLinkNeeded,
     /// A "This wasn't me" report has suspended factors.
@@ -390,7 +398,7 @@ pub struct Diagnosis {
     /// What prevents or restricts signing in. Each has a `reason`, such as `disabled` or `factor-blocked`.
     #[schema(value_type = Vec<Object>)]
     pub reasons: Vec<Reason>,
-    /// The applications. Each has a `name`, a `url` and an `access` with a `verdict`.
+    /// The applications. Each has a `name`, a `url` or null, and an `access` with a `verdict`, such as `locked`.
     #[schema(value_type = Vec<Object>)]
     pub applications: Vec<ApplicationVerdict>,
 }

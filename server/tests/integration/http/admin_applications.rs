@@ -51,6 +51,10 @@ fn forge() -> Value {
     json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] })
 }
 
+fn ssh() -> Value {
+    json!({ "name": "SSH", "radius_clients": ["192.0.2.7"], "who": ["everyone"] })
+}
+
 #[track_caller]
 fn assert_names(response: &TestResponse, status: u16, code: &str, part: &str) {
     let problem = response.problem(status, code);
@@ -95,6 +99,24 @@ async fn application_is_added_listed_previewed_changed_and_removed() {
 }
 
 #[tokio::test]
+async fn radius_application_gets_a_secret_that_is_shown_once() {
+    let api = Api::open().await;
+    let added = api.post("/applications", ssh()).await.expect(201);
+    assert!(added["client_id"].is_null() && added["client_secret"].is_null(), "{added}");
+    let replaced = api.post("/applications/SSH/secrets", Value::Null).await.expect(201);
+    assert_ne!(added["secret"], replaced["secret"]);
+
+    api.patch("/applications/SSH", json!({ "require_message_authenticator": false })).await.expect(200);
+    let shown = api.get("/applications/SSH").await.expect(200);
+    assert_eq!(shown["connection"], "radius");
+    assert_eq!(shown["settings"]["radius_clients"], json!(["192.0.2.7/32"]));
+    assert_eq!(shown["settings"]["require_message_authenticator"], false);
+    for credentials in [added, replaced] {
+        assert!(!shown.to_string().contains(credentials["secret"].as_str().expect("a secret")), "{shown}");
+    }
+}
+
+#[tokio::test]
 async fn misspelt_dry_run_or_member_changes_nothing() {
     let api = Api::open().await;
     api.post("/applications", notes()).await.expect(201);
@@ -122,6 +144,10 @@ async fn invalid_setting_is_refused_with_its_name() {
         (notes(), "level_from", json!("soon")),
         (notes(), "fresh", json!(1)),
         (notes(), "hosts", json!([])),
+        (notes(), "radius_clients", json!(["192.0.2.7"])),
+        (forge(), "require_message_authenticator", json!(false)),
+        (ssh(), "radius_clients", json!(["10.0.0.5/8"])),
+        (ssh(), "level", json!(3)),
         (notes(), "paths", json!([{ "path": "/admin/*" }])),
         (notes(), "paths", json!([{ "path": "/admin", "public": true, "level": 3 }])),
         (notes(), "scopes", json!(["groups"])),
