@@ -2651,6 +2651,7 @@ console-check-mail-server = Mailserver prüfen
 console-needs-email-code = Braucht zuerst einen E-Mail-Code
 console-needs-second-factor = Braucht einen zweiten Faktor
 console-needs-passkey = Braucht einen Passkey
+console-needs-authenticator = Braucht eine Authenticator-App
 console-action-on = { $action }: { $name }
 
 ## Console: overview
@@ -3012,6 +3013,8 @@ console-reason-invitation-not-sent = Es wurde noch keine Einladung gesendet.
 console-reason-invitation-expired = Die Einladung ist abgelaufen.
 console-reason-invitation-revoked = Die Einladung wurde widerrufen.
 console-reason-waits = Nach Fehlversuchen ist „{ $method }“ bis { $time } gesperrt.
+console-reason-application-waits = Nach falschen Codes lehnt { $name } die Codes dieser Person bis { $time } ab.
+console-reason-application-locked = Nach { $count } falschen Codes ist { $name } für diese Person gesperrt.
 console-reason-locked = Nach { $count } Fehlversuchen ist „{ $method }“ gesperrt.
 console-reason-recovery-link-needed = Kein zweiter Faktor funktioniert mehr. Die Person braucht einen Link zur Wiederherstellung.
 console-reason-recovery-link-issued = Ein Link zur Wiederherstellung gilt bis { $time }.
@@ -3568,7 +3571,7 @@ console-app-source =
     .config-file = Konfigurationsdatei
     .rules-file = Regeldatei
 console-app-none = Noch keine Anwendungen
-    .text = Anwendungen melden Personen mit OpenID Connect an oder stehen hinter einem Reverse-Proxy.
+    .text = Anwendungen melden Personen mit OpenID Connect an, stehen hinter einem Reverse-Proxy oder fragen über RADIUS nach einem Code.
 console-app-search = Name oder Adresse suchen
 console-app-no-match = Keine Treffer
 console-app-filter =
@@ -3695,6 +3698,41 @@ console-app-request-refused = Anfrage abgelehnt
 console-app-invalid = Prüfen Sie „{ $label }“. { $expectation }
 console-app-expects-uris = Beginnen Sie jede mit https:// und geben Sie bis zu 10 ein, ohne Platzhalter oder Fragment. http geht auf localhost oder mit „{ $checkbox }“. Eine native App kann ihr eigenes Schema verwenden.
 console-app-expects-hosts = Erlaubt sind 1 bis 10 Hosts wie wiki.example.org oder https://wiki.example.org, ohne Pfad, Port oder Platzhalter.
+
+## Console: applications that use RADIUS
+
+console-radius = RADIUS
+    .hint = Ein SSH-Server, sudo oder ein VPN fragt nach einem Code aus einer Authenticator-App oder von einem Hardware-Token.
+console-radius-clients = Quelladressen
+    .hint = Die IP-Adressen oder Bereiche, von denen die Server ihre Anfragen senden, je ein Eintrag pro Zeile. Andere erhalten keine Antwort.
+console-radius-exception = Anfragen ohne Message-Authenticator erlauben
+    .hint = Nur für Clients, die ihn nicht senden können, etwa pam_radius 2.0 in Debian 12. Ohne ihn lassen sich Antworten fälschen (BlastRADIUS). Betreiben Sie solche Clients daher nur in einem vertrauenswürdigen Netz.
+console-radius-instructions = Link zur Anleitung
+    .hint = Die Kachel führt zu einer Seite, die das Verbinden erklärt. Sie zeigt diesen Link und die Beschreibung.
+console-radius-level = Jede Anmeldung braucht einen Code aus einer Authenticator-App oder von einem Hardware-Token. RADIUS kann keinen Passkey verlangen, weil es nur überträgt, was eingetippt wird.
+console-radius-server = Server
+    .port = UDP-Port
+console-radius-secret = Gemeinsames Secret
+console-radius-pam-line = Zeile für pam_radius in { $file }
+console-radius-checks =
+    .pap = Der Client verwendet PAP und sendet den Benutzernamen oder die E-Mail-Adresse der Person.
+    .factor = Der Code ist ein Faktor. Der Server prüft einen weiteren, etwa einen SSH-Schlüssel oder ein Zertifikat.
+    .network = Die Anfragen laufen durch ein privates Netz oder einen Tunnel, denn RADIUS verschlüsselt Namen nicht.
+    .fallback = Sie haben einen anderen Zugang zum Server, falls Postern nicht erreichbar ist.
+console-radius-delete = Ihre Server erhalten keine Antwort mehr. Wo sie nach einem Code fragen, kann sich niemand mehr anmelden. Offene Sitzungen laufen weiter.
+console-radius-reason =
+    .locked = Nach zu vielen falschen Codes gesperrt
+    .wrong-code = Falscher Code
+    .replayed-code = Der Code wurde schon verwendet
+    .throttled = Muss nach falschen Codes warten
+    .unknown-user = Kein Konto hat diesen Namen
+    .malformed = Das Paket ist fehlerhaft
+    .unsupported-request = Nur Access-Request und Status-Server werden beantwortet. Schalten Sie Accounting im Client aus
+    .missing-message-authenticator = Der Anfrage fehlt der Message-Authenticator. Aktualisieren Sie den Client oder erlauben Sie solche Anfragen in den Einstellungen
+    .unsigned-request = Status-Server und Anfragen mit Proxy-State brauchen immer einen Message-Authenticator
+    .wrong-secret = Der Client hat ein anderes Secret
+    .not-pap = CHAP, MS-CHAP und EAP können keinen Code übertragen. Stellen Sie den Client auf PAP um
+    .invalid-state = Die Abfrage des Codes war abgelaufen oder schon beantwortet
 
 ## Console: who may open an application
 

@@ -2665,6 +2665,7 @@ console-check-mail-server = Check the mail server
 console-needs-email-code = Needs an email code first
 console-needs-second-factor = Needs a second factor
 console-needs-passkey = Needs a passkey
+console-needs-authenticator = Needs an authenticator app
 console-action-on = { $action }: { $name }
 
 ## Console: overview
@@ -3026,6 +3027,8 @@ console-reason-invitation-not-sent = No invitation has been sent yet.
 console-reason-invitation-expired = The invitation has expired.
 console-reason-invitation-revoked = The invitation was revoked.
 console-reason-waits = After failed attempts, “{ $method }” is blocked until { $time }.
+console-reason-application-waits = After wrong codes, { $name } refuses their codes until { $time }.
+console-reason-application-locked = After { $count } wrong codes, { $name } is locked for them.
 console-reason-locked = After { $count } failed attempts, “{ $method }” is locked.
 console-reason-recovery-link-needed = No second factor is left that works, so they need a recovery link.
 console-reason-recovery-link-issued = A recovery link is valid until { $time }.
@@ -3582,7 +3585,7 @@ console-app-source =
     .config-file = Configuration file
     .rules-file = Rules file
 console-app-none = No applications yet
-    .text = Applications sign people in with OpenID Connect, or are behind a reverse proxy.
+    .text = Applications sign people in with OpenID Connect, are behind a reverse proxy, or ask for a code over RADIUS.
 console-app-search = Search by name or address
 console-app-no-match = Nothing matches
 console-app-filter =
@@ -3709,6 +3712,41 @@ console-app-request-refused = Request refused
 console-app-invalid = Check “{ $label }”. { $expectation }
 console-app-expects-uris = Start each with https://, and enter up to 10, without wildcard or fragment. http works on localhost, or with “{ $checkbox }”. A native app can use its own scheme.
 console-app-expects-hosts = It takes 1 to 10 hosts such as wiki.example.org or https://wiki.example.org, without path, port or wildcard.
+
+## Console: applications that use RADIUS
+
+console-radius = RADIUS
+    .hint = An SSH server, sudo or a VPN asks for a code from an authenticator app or a hardware token.
+console-radius-clients = Source addresses
+    .hint = The IP addresses or ranges from which the servers send their requests, one per line. Others get no answer.
+console-radius-exception = Allow requests without Message-Authenticator
+    .hint = Only for clients that cannot send it, such as pam_radius 2.0 in Debian 12. Without it, answers can be forged (BlastRADIUS), so keep such clients on a network that you trust.
+console-radius-instructions = Link to instructions
+    .hint = The tile leads to a page that says how to connect. That page shows this link and the description.
+console-radius-level = Every sign-in takes a code from an authenticator app or a hardware token. RADIUS cannot require a passkey, because it carries only what people type.
+console-radius-server = Server
+    .port = UDP port
+console-radius-secret = Shared secret
+console-radius-pam-line = Line for pam_radius in { $file }
+console-radius-checks =
+    .pap = The client uses PAP, and sends the person’s user name or email address.
+    .factor = The code is one factor. The server also checks another, such as an SSH key or a certificate.
+    .network = Requests travel on a private network or through a tunnel, because RADIUS does not encrypt names.
+    .fallback = You have another way into the server for when Postern cannot be reached.
+console-radius-delete = Its servers get no answer any more, so nobody can sign in where they ask for a code. Open sessions go on.
+console-radius-reason =
+    .locked = Locked after too many wrong codes
+    .wrong-code = Wrong code
+    .replayed-code = The code was used before
+    .throttled = Must wait after wrong codes
+    .unknown-user = No account has this name
+    .malformed = The packet is malformed
+    .unsupported-request = Only Access-Request and Status-Server are answered. Turn off accounting in the client
+    .missing-message-authenticator = The request has no Message-Authenticator. Update the client, or allow such requests in the settings
+    .unsigned-request = Status-Server and requests with Proxy-State always need a Message-Authenticator
+    .wrong-secret = The client has another secret
+    .not-pap = CHAP, MS-CHAP and EAP cannot carry a code. Set the client to PAP
+    .invalid-state = The prompt for the code had expired or was already answered
 
 ## Console: who may open an application
 

@@ -2664,6 +2664,7 @@ console-check-mail-server = Vérifier le serveur de messagerie
 console-needs-email-code = Code par e-mail requis d’abord
 console-needs-second-factor = Second facteur requis
 console-needs-passkey = Clé d’accès requise
+console-needs-authenticator = Application d’authentification requise
 console-action-on = { $action } : { $name }
 
 ## Console: overview
@@ -3025,6 +3026,8 @@ console-reason-invitation-not-sent = Aucune invitation n’a encore été envoy�
 console-reason-invitation-expired = L’invitation a expiré.
 console-reason-invitation-revoked = L’invitation a été révoquée.
 console-reason-waits = Après des tentatives infructueuses, la méthode « { $method } » est bloquée jusqu’au { $time }.
+console-reason-application-waits = Après des codes erronés, { $name } refuse ses codes jusqu’au { $time }.
+console-reason-application-locked = Après { $count } codes erronés, son accès à { $name } est bloqué.
 console-reason-locked = Après { $count } tentatives infructueuses, la méthode « { $method } » est bloquée.
 console-reason-recovery-link-needed = Plus aucun second facteur ne fonctionne : il faut un lien de récupération.
 console-reason-recovery-link-issued = Un lien de récupération est valable jusqu’au { $time }.
@@ -3581,7 +3584,7 @@ console-app-source =
     .config-file = Fichier de configuration
     .rules-file = Fichier de règles
 console-app-none = Aucune application
-    .text = Les applications utilisent OpenID Connect ou se trouvent derrière un proxy inverse.
+    .text = Les applications utilisent OpenID Connect ou RADIUS, ou se trouvent derrière un proxy inverse.
 console-app-search = Rechercher par nom ou adresse
 console-app-no-match = Aucun résultat
 console-app-filter =
@@ -3708,6 +3711,41 @@ console-app-request-refused = Requête refusée
 console-app-invalid = Vérifiez « { $label } ». { $expectation }
 console-app-expects-uris = Commencez chacune par https:// et saisissez-en jusqu’à 10, sans caractère générique ni fragment. http fonctionne sur localhost ou avec « { $checkbox } ». Une application native peut utiliser son propre schéma.
 console-app-expects-hosts = Ce champ accepte 1 à 10 hôtes, par exemple wiki.example.org ou https://wiki.example.org, sans chemin, port ni caractère générique.
+
+## Console: applications that use RADIUS
+
+console-radius = RADIUS
+    .hint = Un serveur SSH, sudo ou un VPN demande le code d’une application d’authentification ou d’un jeton matériel.
+console-radius-clients = Adresses sources
+    .hint = Les adresses IP ou plages d’où les serveurs envoient leurs requêtes, une par ligne. Les autres n’obtiennent aucune réponse.
+console-radius-exception = Autoriser les requêtes sans Message-Authenticator
+    .hint = Uniquement pour les clients qui ne peuvent pas l’envoyer, comme pam_radius 2.0 dans Debian 12. Sans lui, les réponses peuvent être falsifiées (BlastRADIUS). Gardez donc ces clients sur un réseau de confiance.
+console-radius-instructions = Lien vers les instructions
+    .hint = La tuile mène à une page qui explique comment se connecter. Cette page affiche ce lien et la description.
+console-radius-level = Chaque connexion demande le code d’une application d’authentification ou d’un jeton matériel. RADIUS ne peut pas exiger de clé d’accès, car il ne transmet que ce qui est saisi.
+console-radius-server = Serveur
+    .port = Port UDP
+console-radius-secret = Secret partagé
+console-radius-pam-line = Ligne pour pam_radius dans { $file }
+console-radius-checks =
+    .pap = Le client utilise PAP et envoie le nom d’utilisateur ou l’adresse e-mail de la personne.
+    .factor = Le code est un seul facteur. Le serveur en vérifie un autre, comme une clé SSH ou un certificat.
+    .network = Les requêtes passent par un réseau privé ou un tunnel, car RADIUS ne chiffre pas les noms.
+    .fallback = Vous disposez d’un autre accès au serveur si Postern est injoignable.
+console-radius-delete = Ses serveurs n’obtiennent plus de réponse. Plus personne ne peut se connecter là où ils demandent un code. Les sessions ouvertes continuent.
+console-radius-reason =
+    .locked = Accès bloqué après trop de codes erronés
+    .wrong-code = Code erroné
+    .replayed-code = Le code a déjà été utilisé
+    .throttled = Doit patienter après des codes erronés
+    .unknown-user = Aucun compte ne porte ce nom
+    .malformed = Le paquet est mal formé
+    .unsupported-request = Seuls Access-Request et Status-Server reçoivent une réponse. Désactivez l’accounting dans le client
+    .missing-message-authenticator = La requête n’a pas de Message-Authenticator. Mettez le client à jour ou autorisez ces requêtes dans les paramètres
+    .unsigned-request = Status-Server et les requêtes avec Proxy-State exigent toujours un Message-Authenticator
+    .wrong-secret = Le client a un autre secret
+    .not-pap = CHAP, MS-CHAP et EAP ne peuvent pas transmettre de code. Réglez le client sur PAP
+    .invalid-state = La demande de code avait expiré ou avait déjà reçu une réponse
 
 ## Console: who may open an application
 

@@ -13,6 +13,9 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         AdminRefusal::Invalid(field) if field == "admits" => return t!("console-access-contradiction"),
         AdminRefusal::Invalid(field) | AdminRefusal::Shared(Refusal::BadSetting(field)) => return invalid_field(field),
         AdminRefusal::UnknownGroup { name, .. } => return t!("admin-refusal-no-group", name = name.as_str()),
+        AdminRefusal::RadiusClientTaken { client, name } => {
+            return t!("application-radius-client-taken", client = client, name = name);
+        }
         AdminRefusal::InvalidHost { host, problem } => return problem.describe(host),
         _ => return refusal.message(),
     };
@@ -25,6 +28,8 @@ pub fn explain(refusal: &AdminRefusal) -> String {
         InvalidField::PostLogoutRedirectUris => t!("console-app-post-logout-uris"),
         InvalidField::BackchannelLogoutUri => t!("console-app-backchannel-uri"),
         InvalidField::Algorithm => t!("console-app-algorithm"),
+        InvalidField::RadiusClients => t!("console-radius-clients"),
+        InvalidField::RadiusLevel => return t!("console-radius-level"),
         InvalidField::Level => return invalid_field("level"),
         InvalidField::Paths => t!("console-access-rules"),
         InvalidField::Who => return t!("console-access-too-many", count = MAX_MEMBERS),

@@ -172,6 +172,7 @@ impl Crawler {
         let id = app.services().admin.account(&ADA).await.expect("an account").id;
         let client_id = register_application(app, "Wiki", false).await;
         self.page(&mut browser, "/admin/applications/new/openid-connect").await;
+        self.page(&mut browser, "/admin/applications/new/radius").await;
         for payload in PAYLOADS {
             for (form, field) in [
                 ("change", "item"),

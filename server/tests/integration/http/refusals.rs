@@ -198,8 +198,8 @@ async fn check_administrator(collector: &mut ErrorCollector) {
 async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mut ErrorCollector) {
     let id = register_application(app, "Wiki", false).await;
     let public_id = register_application(app, "App", true).await;
-    let [add_openid, add_proxy, change, replace, remove] =
-        ["add-openid", "add-proxy", "change", "replace-secret", "remove"]
+    let [add_openid, add_proxy, add_radius, change, replace, remove] =
+        ["add-openid", "add-proxy", "add-radius", "change", "replace-secret", "remove"]
             .map(|form| format!("/forms/admin/applications/{form}"));
     for (form, reason, field, value) in [
         (&add_openid, "no name", "name", ""),
@@ -209,6 +209,7 @@ async fn check_applications(app: &TestApp, browser: &mut Browser, collector: &mu
         (&add_openid, "unknown group", "group", "nobody"),
         (&add_proxy, "no host", "hosts", ""),
         (&add_proxy, "foreign host", "hosts", "chat.example.com"),
+        (&add_radius, "source address", "radius_clients", "10.0.0.5/8"),
         (&change, "no name", "name", ""),
         (&change, "name taken", "name", "APP"),
         (&change, "redirect URI", "redirect_uris", "http://wiki.example.org/callback"),

@@ -31,7 +31,7 @@ pub struct Answer {
     pub name: String,
     pub is_invited: bool,
     pub verdict: AccessVerdict,
-    /// Empty behind a proxy.
+    /// Empty unless the application uses OpenID Connect.
     pub claims: Claims,
 }
 
@@ -62,6 +62,7 @@ async fn answer(
         Some(url) => (admin.check_access(&account.id, url).await?, Claims::default()),
         None => admin.preview_claims(&application.id, &account.id).await?,
     };
+    let claims = if application.connection == ConnectionKind::OpenId { claims } else { Claims::default() };
     let name = account.name().to_owned();
     Ok(Answer { id: account.id, name, is_invited: account.state == AccountState::Invited, verdict, claims })
 }
@@ -110,7 +111,9 @@ fn banner(answer: &Answer) -> AnyView {
     };
     let reason = match &answer.verdict {
         AccessVerdict::Allowed { .. } => None,
-        AccessVerdict::MailboxNotVerified | AccessVerdict::LevelTooLow { .. } if answer.is_invited => {
+        AccessVerdict::MailboxNotVerified | AccessVerdict::LevelTooLow { .. } | AccessVerdict::NoAuthenticator
+            if answer.is_invited =>
+        {
             Some(t!("console-app-check", "invited"))
         }
         verdict => Some(describe_verdict(verdict, None).text),

@@ -6,12 +6,13 @@ use postern_core::model::Timestamp;
 
 use super::page::{Tab, can_change, warnings};
 use super::proxies::{Proxy, ProxyFile};
+use super::radius;
 use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings, PortalAddress};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{
     Banner, Bullets, Chips, Columns, CopyValue, Filters, NavLink, Panel, Section, url,
 };
-use crate::admin::{ApplicationView, ConnectionKind};
+use crate::admin::{ApplicationView, ConnectionKind, RefusalView};
 use crate::applications::{RemoteUser, Scope, Warning};
 use crate::oidc::path;
 use crate::ui::prelude::*;
@@ -27,6 +28,7 @@ pub fn connection_panel(frame: &Frame, profile: &ApplicationProfile, settings: &
             (client_values(&settings.issuer, &application.id), secret(frame, application)).into_any()
         }
         ConnectionKind::ReverseProxy => (proxy_values(settings), proxy_links(&application.id)).into_any(),
+        ConnectionKind::Radius => radius_values(frame, application, settings),
     };
     let actions = status(profile, frame.now);
     view! { <Panel title=t!("console-app-connection") actions is_padded=true>{content}</Panel> }.into_any()
@@ -39,27 +41,38 @@ pub fn connection_tab(
     proxy: Proxy,
 ) -> AnyView {
     let application = &profile.application;
-    let content = match &application.settings.hosts {
-        Some(hosts) => proxy_tab(frame, profile, settings, proxy, proxy.files(&settings.address, hosts)),
-        None => openid_tab(frame, profile, settings),
+    let content = match application.connection {
+        ConnectionKind::OpenId => openid_tab(frame, profile, settings),
+        ConnectionKind::ReverseProxy => {
+            let hosts = application.settings.hosts.as_deref().unwrap_or_default();
+            proxy_tab(frame, profile, settings, proxy, proxy.files(&settings.address, hosts))
+        }
+        ConnectionKind::Radius => radius_tab(frame, profile, settings),
     };
     (warnings(frame, application), content).into_any()
 }
 
 fn status(profile: &ApplicationProfile, now: Timestamp) -> AnyView {
     let parse = |at: &String| at.parse::<Timestamp>().ok();
-    // Refusing a person shows that the connection works.
-    let last_fault = profile.refusals.iter().find(|refusal| refusal.account.is_none()).and_then(|it| parse(&it.at));
+    let last_fault = profile.refusals.iter().find(|refusal| is_fault(refusal)).and_then(|it| parse(&it.at));
+    let is_radius = profile.application.connection == ConnectionKind::Radius;
     let (tone, text) = match profile.application.last_request_at.as_ref().and_then(parse) {
         Some(at) if last_fault.is_some_and(|fault| fault >= at) => (Tone::Warning, t!("console-app-request-refused")),
         Some(at) if now < at + CONNECTED_FOR => (Tone::Positive, t!("console-app-connected")),
         Some(_) => (Tone::Neutral, t!("console-app-no-recent-request")),
+        // A packet that is discarded does not count as a request.
+        None if is_radius && last_fault.is_some() => (Tone::Warning, t!("console-app-request-refused")),
         None => (Tone::Neutral, t!("console-app-no-request")),
     };
     view! { <Badge tone text /> }.into_any()
 }
 
-fn copy(id: impl Into<String>, label: impl Into<String>, value: impl Into<String>) -> AnyView {
+/// Returns whether a refusal is due to the connection. Refusing a person, known or not, shows that it works.
+fn is_fault(refusal: &RefusalView) -> bool {
+    refusal.account.is_none() && !matches!(refusal.error.as_str(), "unknown_user" | "invalid_state")
+}
+
+pub fn copy(id: impl Into<String>, label: impl Into<String>, value: impl Into<String>) -> AnyView {
     view! { <CopyValue id=id.into() label=label.into() value=value.into() /> }.into_any()
 }
 
@@ -87,8 +100,9 @@ fn secret(frame: &Frame, application: &ApplicationView) -> AnyView {
         let href = url(Page::AdminReplaceSecret, &[("id", application.id.as_str())]);
         view! { <ButtonLink label=t!("console-app-replace-secret") href kind=Kind::Quiet /> }
     });
-    view! { <div><p class="hint">{t!("console-app-secret")}</p><p class="inline-links">{text}{replace}</p></div> }
-        .into_any()
+    let is_shared = application.connection == ConnectionKind::Radius;
+    let label = if is_shared { t!("console-radius-secret") } else { t!("console-app-secret") };
+    view! { <div><p class="hint">{label}</p><p class="inline-links">{text}{replace}</p></div> }.into_any()
 }
 
 fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
@@ -109,6 +123,19 @@ fn openid_tab(frame: &Frame, profile: &ApplicationProfile, settings: &Connection
     }
     .into_any();
     let values = (client_values(&settings.issuer, &application.id), scopes(), secret(frame, application)).into_any();
+    let actions = status(profile, frame.now);
+    view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
+        .into_any()
+}
+
+fn radius_values(frame: &Frame, application: &ApplicationView, settings: &ConnectionSettings) -> AnyView {
+    vec![radius::server_values(&settings.radius), secret(frame, application), radius::source_addresses(application)]
+        .into_any()
+}
+
+fn radius_tab(frame: &Frame, profile: &ApplicationProfile, settings: &ConnectionSettings) -> AnyView {
+    let side = radius::checklist();
+    let values = radius_values(frame, &profile.application, settings);
     let actions = status(profile, frame.now);
     view! { <Columns side><Panel title=t!("console-app-values") actions is_padded=true>{values}</Panel></Columns> }
         .into_any()

@@ -6,7 +6,7 @@ use super::page::{Tab, parents, summarize};
 use crate::admin::application_profile::AdmittedPeople;
 use crate::admin::console::components::{Bullets, Confirmation, ConsolePage, SCRIPTS, Section, Tags, application_url};
 use crate::admin::console::{Frame, authorize, done, load, requested_id};
-use crate::admin::{AdminService, ApplicationView, Result};
+use crate::admin::{AdminService, ApplicationView, ConnectionKind, Result};
 use crate::applications::Source;
 use crate::ui::prelude::*;
 
@@ -47,6 +47,7 @@ pub fn view(frame: Frame, application: &ApplicationView, people: AdmittedPeople)
     let cancel = application_url(&application.id);
     let consequence = match &application.settings.hosts {
         Some(hosts) => t!("console-app-delete-hosts", hosts = hosts.join(", ")),
+        None if application.connection == ConnectionKind::Radius => t!("console-radius-delete"),
         None => t!("console-app-delete", "tokens"),
     };
     let mut items = vec![consequence];

@@ -21,6 +21,7 @@ impl<'a> Fields<'a> {
             Some(AdminRefusal::InvalidApplication(field)) => Some(field),
             Some(AdminRefusal::ApplicationNameTaken) => Some(InvalidField::Name),
             Some(AdminRefusal::InvalidHost { .. }) => Some(InvalidField::Hosts),
+            Some(AdminRefusal::RadiusClientTaken { .. }) => Some(InvalidField::RadiusClients),
             _ => None,
         };
         Self { saved, entered: (flash.echoed("name").is_some() && !is_outdated).then_some(flash), invalid }
@@ -61,6 +62,12 @@ impl<'a> Fields<'a> {
         self.line("url", saved, optional(&t!("console-app-start-page")), t!("console-app-start-page", "hint"))
     }
 
+    /// Takes the place of the start page for an application that uses RADIUS.
+    pub fn instructions_link(&self) -> AnyView {
+        let label = optional(&t!("console-radius-instructions"));
+        self.line("url", self.saved.url.as_deref(), label, t!("console-radius-instructions", "hint"))
+    }
+
     pub fn hosts(&self, hint: String) -> AnyView {
         self.list("hosts", self.saved.hosts.as_deref(), t!("console-app-hosts"), hint)
     }
@@ -73,6 +80,18 @@ impl<'a> Fields<'a> {
         let label = t!("console-app-allow-http");
         let hint = t!("console-app-allow-http", "hint");
         view! { {uris}<Checkbox name="allow_http" label hint checked /> }.into_any()
+    }
+
+    pub fn radius_clients(&self) -> AnyView {
+        let saved = self.saved.radius_clients.as_deref();
+        let clients =
+            self.list("radius_clients", saved, t!("console-radius-clients"), t!("console-radius-clients", "hint"));
+        let name = "allow_missing_message_authenticator";
+        let is_excepted = self.saved.require_message_authenticator == Some(false);
+        let checked = !self.value(name, is_excepted.then_some("yes")).is_empty();
+        let label = t!("console-radius-exception");
+        let hint = t!("console-radius-exception", "hint");
+        view! { {clients}<Checkbox name label hint checked /> }.into_any()
     }
 
     pub fn post_logout_uris(&self) -> AnyView {
@@ -90,6 +109,11 @@ impl<'a> Fields<'a> {
 
 fn optional(label: &str) -> String {
     t!("console-app-optional", label = label)
+}
+
+/// Returns the value of a checkbox for the summary of a step-up, which leaves out an empty one.
+pub fn yes_if_checked(checkbox: &Input) -> String {
+    if checkbox.is_checked() { t!("console-settings-yes") } else { String::new() }
 }
 
 /// Returns the entries of a field that has one on each line.

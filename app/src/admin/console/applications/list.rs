@@ -28,14 +28,20 @@ pub enum ListFilter {
 }
 
 impl ListFilter {
-    const ALL: [Self; 4] =
-        [Self::All, Self::Kind(ConnectionKind::OpenId), Self::Kind(ConnectionKind::ReverseProxy), Self::Warnings];
+    const ALL: [Self; 5] = [
+        Self::All,
+        Self::Kind(ConnectionKind::OpenId),
+        Self::Kind(ConnectionKind::ReverseProxy),
+        Self::Kind(ConnectionKind::Radius),
+        Self::Warnings,
+    ];
 
     const fn name(self) -> &'static str {
         match self {
             Self::All => "",
             Self::Kind(ConnectionKind::OpenId) => "openid-connect",
             Self::Kind(ConnectionKind::ReverseProxy) => "reverse-proxy",
+            Self::Kind(ConnectionKind::Radius) => "radius",
             Self::Warnings => "warnings",
         }
     }
@@ -59,7 +65,7 @@ impl ListFilter {
 
 #[derive(Clone, Debug, Default)]
 pub struct ListQuery {
-    /// A part of a name, a description, a host or a redirect URI, or an id.
+    /// A part of a name, a description, a host, a redirect URI or a source address, or an id.
     search: String,
     show: ListFilter,
     /// How many rows are on earlier pages.
@@ -70,7 +76,7 @@ impl ListQuery {
     fn finds(&self, application: &ApplicationView) -> bool {
         let search = self.search.trim().to_lowercase();
         let settings = &application.settings;
-        let addresses = settings.hosts.iter().chain(&settings.redirect_uris).flatten();
+        let addresses = settings.hosts.iter().chain(&settings.redirect_uris).chain(&settings.radius_clients).flatten();
         let mut texts = [&application.name].into_iter().chain(&settings.description).chain(addresses);
         application.id == self.search.trim() || texts.any(|text| text.to_lowercase().contains(&search))
     }

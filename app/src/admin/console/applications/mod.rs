@@ -6,7 +6,7 @@
 //! | `page`, `tabs` | the header of an application's page, and loading its tabs |
 //! | `access` | who may open it, and whom a change affects |
 //! | `people`, `check`, `refusals` | whom it admits, and why somebody is refused |
-//! | `connection`, `proxies`, `secrets` | what to enter in the application or its proxy |
+//! | `connection`, `proxies`, `radius`, `secrets` | what to enter in the application or its proxy |
 //! | `settings`, `fields`, `delete` | its name and addresses, and deleting it |
 
 mod access;
@@ -19,6 +19,7 @@ mod new;
 mod page;
 mod people;
 mod proxies;
+mod radius;
 mod refusals;
 #[cfg(test)]
 mod samples;

@@ -2,8 +2,8 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::access::{initial_fields, parse_initial_fields};
-use super::fields::{Fields, entries, host_entries};
+use super::access::{initial_fields, initial_radius_fields, parse_initial_fields};
+use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
 use crate::admin::application_profile::ConnectionSettings;
@@ -19,6 +19,7 @@ use crate::ui::prelude::*;
 const CHOICE: Page = Page::AdminNewApplication;
 const PROXY: Page = Page::AdminNewProxyApplication;
 const OPENID: Page = Page::AdminNewOpenIdApplication;
+const RADIUS: Page = Page::AdminNewRadiusApplication;
 
 const PUBLIC: &str = "public";
 
@@ -39,12 +40,20 @@ const OPENID_FIELDS: [&str; 7] = [
     field!(AddOpenid.everyone),
     field!(AddOpenid.group),
 ];
+const RADIUS_FIELDS: [&str; 5] = [
+    field!(AddRadius.name),
+    field!(AddRadius.radius_clients),
+    field!(AddRadius.allow_missing_message_authenticator),
+    field!(AddRadius.everyone),
+    field!(AddRadius.group),
+];
 
 pub fn routes() -> Routes {
     Routes::new()
         .page(CHOICE, || load(CHOICE, load_choice))
         .page(PROXY, || load(PROXY, load_proxy_form))
         .page(OPENID, || load(OPENID, load_openid_form))
+        .page(RADIUS, || load(RADIUS, load_radius_form))
         .form::<AddProxy>(PROXY, &PROXY_FIELDS)
         .with_summary(async |form: AddProxy| {
             let summary = summarize(&form.name, &form.everyone, &form.group, &form.level)?;
@@ -52,11 +61,16 @@ pub fn routes() -> Routes {
         })
         .form::<AddOpenid>(OPENID, &OPENID_FIELDS)
         .with_summary(async |form: AddOpenid| {
-            let allows_http = form.allow_http.is_checked().then(|| t!("console-settings-yes"));
             Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
                 .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
                 .detail(t!("console-type"), client_type(form.kind.text() == PUBLIC))
-                .detail(t!("console-app-allow-http"), allows_http.unwrap_or_default()))
+                .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http)))
+        })
+        .form::<AddRadius>(RADIUS, &RADIUS_FIELDS)
+        .with_summary(async |form: AddRadius| {
+            Ok(summarize(&form.name, &form.everyone, &form.group, &form.level)?
+                .detail(t!("console-radius-clients"), form.radius_clients.text())
+                .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
         })
 }
 
@@ -90,6 +104,11 @@ async fn load_proxy_form(admin: AdminService, frame: Frame) -> Result<Reply> {
 async fn load_openid_form(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().await?)))
+}
+
+async fn load_radius_form(admin: AdminService, frame: Frame) -> Result<Reply> {
+    admin.require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
@@ -131,12 +150,38 @@ async fn add_openid(
     };
     // Nothing may fail after the change, because the secret cannot be shown later.
     let mut frame = Frame::load(&admin, OPENID).await?;
+    let settings = admin.connection_settings().await?;
     let credentials = admin.register_application(&fields).await?;
     if credentials.client_secret.is_none() {
         return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
     }
     frame.totals.applications += 1;
-    Ok(show_credentials(frame, name, credentials))
+    Ok(show_credentials(frame, name, credentials, &settings))
+}
+
+#[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
+async fn add_radius(
+    name: Input,
+    radius_clients: Input,
+    allow_missing_message_authenticator: Input,
+    level: Input,
+    everyone: Input,
+    #[server(default)] group: Vec<String>,
+) -> UiResult {
+    let admin = authorize().await?;
+    let name = name.text().trim().to_owned();
+    let fields = ApplicationFields {
+        name: Some(name.clone()),
+        radius_clients: Some(entries(&radius_clients)),
+        require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
+        ..parse_initial_fields(&everyone, &group, &level)?
+    };
+    // Nothing may fail after the change, because the secret cannot be shown later.
+    let mut frame = Frame::load(&admin, RADIUS).await?;
+    let settings = admin.connection_settings().await?;
+    let credentials = admin.register_application(&fields).await?;
+    frame.totals.applications += 1;
+    Ok(show_credentials(frame, name, credentials, &settings))
 }
 
 fn show_connection(id: &str, text: String) -> Reply {
@@ -151,6 +196,7 @@ pub fn choice_view(frame: Frame) -> AnyView {
     let items = vec![
         item(OPENID, IconName::LogIn, t!("console-app-openid"), t!("console-app-openid", "hint")),
         item(PROXY, IconName::ShieldCheck, t!("console-app-proxy"), t!("console-app-proxy", "hint")),
+        item(RADIUS, IconName::Terminal, t!("console-radius"), t!("console-radius", "hint")),
     ];
     let lede = t!("console-app-add", "lede").into_any();
     view! {
@@ -190,6 +236,13 @@ pub fn openid_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
     let kind = view! { <Fieldset legend=t!("console-type")>{cards}</Fieldset> };
     let fields = (fields.name(), fields.redirect_uris(), kind, initial_fields(groups, &frame.flash)).into_any();
     form_view(frame, t!("console-app-openid"), form(AddOpenid::PATH, fields))
+}
+
+pub fn radius_view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
+    let empty = ApplicationFields::default();
+    let fields = Fields::new(&empty, &frame.flash);
+    let fields = vec![fields.name(), fields.radius_clients(), initial_radius_fields(groups, &frame.flash)];
+    form_view(frame, t!("console-radius"), form(AddRadius::PATH, fields.into_any()))
 }
 
 fn form(action: &'static str, fields: AnyView) -> AnyView {

@@ -79,6 +79,7 @@ pub fn kind_name(kind: ConnectionKind) -> String {
     match kind {
         ConnectionKind::OpenId => t!("console-app-openid"),
         ConnectionKind::ReverseProxy => t!("console-app-proxy"),
+        ConnectionKind::Radius => t!("console-radius"),
     }
 }
 
@@ -91,9 +92,12 @@ pub fn source_name(source: Source) -> Option<String> {
     }
 }
 
-/// Returns the first host of an application, or that of its first redirect URI, or else that URI.
+/// Returns the first host or source address of an application, or the host of its first redirect URI, or else that URI.
 pub fn address(application: &ApplicationView) -> String {
     let settings = &application.settings;
+    if let Some(client) = settings.radius_clients.iter().flatten().next() {
+        return client.clone();
+    }
     let first = settings.hosts.iter().chain(&settings.redirect_uris).flatten().next().cloned().unwrap_or_default();
     ::url::Url::parse(&first).ok().and_then(|uri| uri.host_str().map(str::to_owned)).unwrap_or(first)
 }

@@ -53,7 +53,8 @@ fn row(RefusedRequest { request, person }: RefusedRequest, now: Timestamp) -> An
         .into_any()
 }
 
-/// Translates the gate's reasons. Those of OAuth stay as the application got them, so that they match its log.
+/// Translates the reasons of the gate and of RADIUS. Those of OAuth stay as the application got them, so that they
+/// match its log.
 fn reason(request: &RefusalView) -> Option<String> {
     Some(match (request.error.as_str(), request.level) {
         ("level_too_low", Some(level::PASSKEY)) => t!("console-needs-passkey"),
@@ -63,6 +64,20 @@ fn reason(request: &RefusalView) -> Option<String> {
         ("factor_too_old", _) => t!("console-app-reason", "fresh"),
         ("no_rule", _) => t!("console-app-reason", "no-rule"),
         ("ambiguous_path", _) => t!("console-app-reason", "ambiguous-path"),
+        ("disabled", _) => t!("console-person-refused", "disabled"),
+        ("no_authenticator", _) => t!("console-needs-authenticator"),
+        ("locked", _) => t!("console-radius-reason", "locked"),
+        ("wrong_code", _) => t!("console-radius-reason", "wrong-code"),
+        ("replayed_code", _) => t!("console-radius-reason", "replayed-code"),
+        ("throttled", _) => t!("console-radius-reason", "throttled"),
+        ("unknown_user", _) => t!("console-radius-reason", "unknown-user"),
+        ("malformed", _) => t!("console-radius-reason", "malformed"),
+        ("unsupported_request", _) => t!("console-radius-reason", "unsupported-request"),
+        ("missing_message_authenticator", _) => t!("console-radius-reason", "missing-message-authenticator"),
+        ("unsigned_request", _) => t!("console-radius-reason", "unsigned-request"),
+        ("wrong_secret", _) => t!("console-radius-reason", "wrong-secret"),
+        ("not_pap", _) => t!("console-radius-reason", "not-pap"),
+        ("invalid_state", _) => t!("console-radius-reason", "invalid-state"),
         _ => return None,
     })
 }

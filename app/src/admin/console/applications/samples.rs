@@ -11,7 +11,7 @@ use super::proxies::{Proxy, ProxyFile};
 use super::refusals::RefusedRequest;
 use super::{delete, new, people, secrets, settings, tabs};
 use crate::admin::application_profile::{
-    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress,
+    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress, RadiusServer,
 };
 use crate::admin::console::Frame;
 use crate::admin::console::audit::sample_entries;
@@ -34,6 +34,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
         new::proxy_view(frame, Vec::new(), &portal())
     });
     add("application-new-openid", Page::AdminNewOpenIdApplication, &|frame| new::openid_view(frame, Vec::new()));
+    add("application-new-radius", Page::AdminNewRadiusApplication, &|frame| new::radius_view(frame, Vec::new()));
     add("application-check", Page::AdminCheckAccess, &|frame| check::view(frame, check()));
     add("application-replace-secret", Page::AdminReplaceSecret, &|frame| secrets::replace_view(frame, &forge()));
     add("application-remove-secret", Page::AdminRemoveSecret, &|frame| secrets::remove_view(frame, &forge()));
@@ -44,9 +45,21 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
             issuer: Some(portal().issuer),
             client_id: forge().client_id,
             client_secret: Some("9f".repeat(32).into()),
+            secret: None,
             warnings: Vec::new(),
         };
-        secrets::credentials_view(frame, forge().name, credentials)
+        secrets::credentials_view(frame, forge().name, credentials, &portal())
+    });
+    add("application-radius-credentials", Page::AdminNewRadiusApplication, &|frame| {
+        let credentials = ApplicationCredentials {
+            id: bastion().id,
+            issuer: None,
+            client_id: None,
+            client_secret: None,
+            secret: Some("K7".repeat(16).into()),
+            warnings: vec![Warning::RadiusOff],
+        };
+        secrets::credentials_view(frame, bastion().name, credentials, &portal())
     });
 }
 
@@ -64,6 +77,16 @@ fn tab_samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     };
     add("application", forge(), Tab::Overview, &overview);
     add("application-behind-proxy", wiki(), Tab::Overview, &overview);
+    add("application-radius", bastion(), Tab::Overview, &|frame, it| {
+        let main = access_column(frame, &it.application, Access::default());
+        tabs::overview_tab(frame, it, main, &portal(), radius_refusals())
+    });
+    add("application-radius-connection", bastion(), Tab::Connection, &|frame, it| {
+        connection_tab(frame, it, &portal(), Proxy::Nginx)
+    });
+    add("application-radius-settings", bastion(), Tab::Settings, &|frame, it| {
+        settings::settings_tab(frame, &it.application)
+    });
     add("application-people", forge(), Tab::People, &|_, it| people::people_tab(&it.application, "", admitted()));
     add("application-connection", forge(), Tab::Connection, &|frame, it| {
         connection_tab(frame, it, &portal(), Proxy::Nginx)
@@ -90,6 +113,7 @@ fn portal() -> ConnectionSettings {
         has_trusted_proxies: true,
         cookie_domains: vec!["example.org".into()],
         remote_user: RemoteUser::Id,
+        radius: RadiusServer { host: "mfa.example.org".into(), port: 1812 },
     }
 }
 
@@ -133,6 +157,24 @@ fn wiki() -> ApplicationView {
     }
 }
 
+fn bastion() -> ApplicationView {
+    ApplicationView {
+        name: "Bastion".into(),
+        client_id: None,
+        connection: ConnectionKind::Radius,
+        warnings: vec![Warning::MessageAuthenticatorNotRequired],
+        settings: ApplicationFields {
+            name: Some("Bastion".into()),
+            who: Some(vec!["everyone".into()]),
+            level: Some(2),
+            radius_clients: Some(vec!["192.0.2.7/32".into(), "2001:db8::/64".into()]),
+            require_message_authenticator: Some(false),
+            ..ApplicationFields::default()
+        },
+        ..forge()
+    }
+}
+
 fn ada() -> NamedPerson {
     NamedPerson { id: [1; 16].into(), display_name: Some("Ada Lovelace".into()), user_name: "ada".into() }
 }
@@ -153,6 +195,19 @@ fn refusals() -> Vec<RefusedRequest> {
         value: Some("https://forge.example.org/".into()),
     };
     let of_ada = RefusalView { error: "level_too_low".into(), level: Some(3), value: None, ..request.clone() };
+    vec![RefusedRequest { request: of_ada, person: Some(ada()) }, RefusedRequest { request, person: None }]
+}
+
+fn radius_refusals() -> Vec<RefusedRequest> {
+    let request = RefusalView {
+        at: at().rfc3339(),
+        account: None,
+        error: "wrong_secret".into(),
+        description: String::new(),
+        level: None,
+        value: Some("192.0.2.7".into()),
+    };
+    let of_ada = RefusalView { error: "replayed_code".into(), value: None, ..request.clone() };
     vec![RefusedRequest { request: of_ada, person: Some(ada()) }, RefusedRequest { request, person: None }]
 }
 

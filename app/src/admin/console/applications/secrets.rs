@@ -1,14 +1,16 @@
-//! Showing a new client secret once, replacing one, and removing the previous one.
+//! Showing a new secret once, replacing one, and removing the previous one.
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::connection::{client_values, scopes};
+use super::connection::{client_values, copy, scopes};
 use super::page::{parents, summarize};
+use super::radius;
+use crate::admin::application_profile::ConnectionSettings;
 use crate::admin::console::components::{
-    Banner, Bullets, Confirmation, ConsolePage, CopyValue, NavLink, Panel, SCRIPTS, application_url,
+    Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, SCRIPTS, application_url,
 };
 use crate::admin::console::{Frame, authorize, done, load, requested_id};
-use crate::admin::{AdminService, ApplicationCredentials, ApplicationView, Result};
+use crate::admin::{AdminService, ApplicationCredentials, ApplicationView, ConnectionKind, Result};
 use crate::applications::{Source, Warning};
 use crate::ui::prelude::*;
 
@@ -30,7 +32,9 @@ pub fn routes() -> Routes {
 async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     admin.require(ManageAccounts)?;
     let application = admin.application(&requested_id()).await?.application;
-    let has_secret = application.source == Source::Store && application.settings.public == Some(false);
+    let is_confidential = application.settings.public == Some(false);
+    let has_secret =
+        application.source == Source::Store && (is_confidential || application.connection == ConnectionKind::Radius);
     let has_previous = application.warnings.contains(&Warning::PreviousSecret);
     Ok(match (frame.page, has_secret, has_previous) {
         (REPLACE, true, false) => {
@@ -47,7 +51,8 @@ async fn replace_secret(id: Input) -> UiResult {
     // Nothing may fail after the change, because the secret cannot be shown later.
     let frame = Frame::load(&admin, REPLACE).await?;
     let name = admin.application(id.text()).await?.application.name;
-    Ok(show_credentials(frame, name, admin.replace_application_secret(id.text()).await?))
+    let settings = admin.connection_settings().await?;
+    Ok(show_credentials(frame, name, admin.replace_application_secret(id.text()).await?, &settings))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
@@ -90,12 +95,22 @@ pub fn remove_view(frame: Frame, application: &ApplicationView) -> AnyView {
 }
 
 /// Answers a form with the values of the application of this name. A secret is never put into a redirect.
-pub fn show_credentials(frame: Frame, name: String, credentials: ApplicationCredentials) -> Reply {
-    Reply::page(t!("console-app-values"), SCRIPTS, credentials_view(frame, name, credentials))
+pub fn show_credentials(
+    frame: Frame,
+    name: String,
+    credentials: ApplicationCredentials,
+    settings: &ConnectionSettings,
+) -> Reply {
+    Reply::page(t!("console-app-values"), SCRIPTS, credentials_view(frame, name, credentials, settings))
 }
 
-pub fn credentials_view(frame: Frame, name: String, credentials: ApplicationCredentials) -> AnyView {
-    let ApplicationCredentials { id, issuer, client_secret, warnings, .. } = credentials;
+pub fn credentials_view(
+    frame: Frame,
+    name: String,
+    credentials: ApplicationCredentials,
+    settings: &ConnectionSettings,
+) -> AnyView {
+    let ApplicationCredentials { id, client_secret, secret, warnings, .. } = credentials;
     let text = if warnings.contains(&Warning::PreviousSecret) {
         t!("console-app-secret-replaced", name = name.as_str())
     } else {
@@ -103,14 +118,20 @@ pub fn credentials_view(frame: Frame, name: String, credentials: ApplicationCred
     };
     let href = application_url(&id);
     let parents = vec![NavLink::new(name, &href)];
-    let values = client_values(&issuer.unwrap_or_default(), &id);
-    let value = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
+    let values = if let Some(secret) = secret {
+        radius::credential_values(&settings.radius, secret.expose())
+    } else {
+        let secret = client_secret.map(|secret| secret.expose().clone()).unwrap_or_default();
+        vec![client_values(&settings.issuer, &id), scopes(), copy("secret", t!("console-app-secret"), secret)]
+            .into_any()
+    };
+    let listener_off = warnings.iter().find(|warning| **warning == Warning::RadiusOff).map(Warning::describe);
+    let listener_off = listener_off.map(|text| view! { <Banner tone=Tone::Warning>{text}</Banner> });
     let panel = view! {
         <Panel is_narrow=true is_padded=true>
             <Banner tone=Tone::Positive>{text}</Banner>
+            {listener_off}
             {values}
-            {scopes()}
-            <CopyValue id="secret" label=t!("console-app-secret") value />
             <p class="strong">{t!("console-app-secret", "once")}</p>
             <div class="actions"><ButtonLink label=t!("console-app-done") href /></div>
         </Panel>

@@ -2,7 +2,7 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use super::fields::{Fields, entries, host_entries};
+use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
 use crate::admin::console::components::{Banner, FormPanel, Panel, SCRIPTS, Select};
@@ -14,7 +14,7 @@ use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminApplicationSettings;
 
-const FIELDS: [&str; 11] = [
+const FIELDS: [&str; 13] = [
     field!(Change.id),
     field!(Change.version),
     field!(Change.name),
@@ -26,6 +26,8 @@ const FIELDS: [&str; 11] = [
     field!(Change.post_logout_redirect_uris),
     field!(Change.backchannel_logout_uri),
     field!(Change.algorithm),
+    field!(Change.radius_clients),
+    field!(Change.allow_missing_message_authenticator),
 ];
 
 pub fn routes() -> Routes {
@@ -55,6 +57,8 @@ async fn change(
     post_logout_redirect_uris: Input,
     backchannel_logout_uri: Input,
     algorithm: Input,
+    radius_clients: Input,
+    allow_missing_message_authenticator: Input,
 ) -> UiResult {
     let admin = authorize().await?;
     admin.require(ManageAccounts)?;
@@ -76,6 +80,11 @@ async fn change(
             algorithm: text(&algorithm),
             ..common
         },
+        ConnectionKind::Radius => ApplicationFields {
+            radius_clients: Some(entries(&radius_clients)),
+            require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
+            ..common
+        },
     };
     let change = admin.change_application_version(&saved.id, &saved.settings.version(), &fields).await?;
     let changed = change.application.settings.hosts.unwrap_or_default();
@@ -86,7 +95,6 @@ async fn change(
 }
 
 async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
-    let allows_http = form.allow_http.is_checked().then(|| t!("console-settings-yes"));
     Ok(summarize(t!("console-app-save"), &form.id)
         .await?
         .detail(t!("console-name"), form.name.text())
@@ -94,10 +102,12 @@ async fn summarize_change(form: Change) -> UiResult<ActionSummary> {
         .detail(t!("console-app-start-page"), form.url.text())
         .detail(t!("console-app-hosts"), form.hosts.text())
         .detail(t!("console-app-redirect-uris"), form.redirect_uris.text())
-        .detail(t!("console-app-allow-http"), allows_http.unwrap_or_default())
+        .detail(t!("console-app-allow-http"), yes_if_checked(&form.allow_http))
         .detail(t!("console-app-post-logout-uris"), form.post_logout_redirect_uris.text())
         .detail(t!("console-app-backchannel-uri"), form.backchannel_logout_uri.text())
-        .detail(t!("console-app-algorithm"), form.algorithm.text()))
+        .detail(t!("console-app-algorithm"), form.algorithm.text())
+        .detail(t!("console-radius-clients"), form.radius_clients.text())
+        .detail(t!("console-radius-exception"), yes_if_checked(&form.allow_missing_message_authenticator)))
 }
 
 /// Returns a hash of the settings, without those of who may open the application, which this form leaves alone.
@@ -122,6 +132,7 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
     let hidden = vec![(field!(Change.id), application.id.clone()), (field!(Change.version), version)];
     let connection = match application.connection {
         ConnectionKind::ReverseProxy => fields.hosts(t!("console-app-hosts", "hint")),
+        ConnectionKind::Radius => fields.radius_clients(),
         ConnectionKind::OpenId => {
             let name = field!(Change.algorithm);
             let options: Vec<_> = Algorithm::ALL.map(|it| (it.name().to_owned(), it.name().to_owned())).into();
@@ -130,12 +141,15 @@ fn form(frame: &Frame, application: &ApplicationView) -> AnyView {
             (fields.redirect_uris(), fields.post_logout_uris(), fields.backchannel_uri(), algorithm).into_any()
         }
     };
-    let fields = vec![fields.name(), fields.description(), fields.start_page(), connection];
+    let is_radius = application.connection == ConnectionKind::Radius;
+    let url = if is_radius { fields.instructions_link() } else { fields.start_page() };
+    let fields = vec![fields.name(), fields.description(), url, connection];
     view! { <FormPanel action=Change::PATH hidden label=t!("console-app-save")>{fields}</FormPanel> }.into_any()
 }
 
 fn facts(settings: &ApplicationFields) -> AnyView {
     let list = |entries: &Option<Vec<String>>| entries.as_ref().map(|entries| entries.join(", "));
+    let is_excepted = settings.require_message_authenticator == Some(false);
     let facts = [
         (t!("console-name"), settings.name.clone()),
         (t!("console-description"), settings.description.clone()),
@@ -148,6 +162,8 @@ fn facts(settings: &ApplicationFields) -> AnyView {
         (t!("console-app-algorithm"), settings.algorithm.clone()),
         (t!("console-app-scopes", "granted"), list(&settings.scopes)),
         (t!("console-app-refresh-lifetime"), settings.refresh_lifetime.map(time::duration)),
+        (t!("console-radius-clients"), list(&settings.radius_clients)),
+        (t!("console-radius-exception"), is_excepted.then(|| t!("console-settings-yes"))),
     ];
     let fact = |(name, value): (String, Option<String>)| {
         value.filter(|value| !value.is_empty()).map(|value| view! { <Fact name><bdi>{value}</bdi></Fact> })

@@ -42,6 +42,12 @@ pub fn describe_verdict(verdict: &AccessVerdict, admitted_as: Option<&Member>) -
         AccessVerdict::LevelTooLow { .. } => {
             AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-second-factor") }
         }
+        AccessVerdict::NoAuthenticator => {
+            AccessStatus { tone: Tone::Warning, icon: IconName::Smartphone, text: t!("console-needs-authenticator") }
+        }
+        AccessVerdict::Locked => {
+            AccessStatus { tone: Tone::Negative, icon: IconName::Lock, text: t!("console-radius-reason", "locked") }
+        }
         AccessVerdict::MailboxNotVerified => {
             AccessStatus { tone: Tone::Warning, icon: IconName::Mail, text: t!("console-needs-email-code") }
         }

@@ -134,9 +134,18 @@ impl PersonAction {
         let was_invited = account.state == AccountState::Invited && !account.has_unsent_invitation;
         let may_replace_invitation = !person.has_administrators_grants || context.may(ManageAccounts);
         let applies = match self {
-            Self::Unblock => context.has_reason(|reason| {
-                matches!(reason, Reason::FactorWaits { .. } | Reason::FactorBlocked { .. } | Reason::LongerCodes)
-            }),
+            Self::Unblock => {
+                !account.locked_applications.is_empty()
+                    || context.has_reason(|reason| {
+                        matches!(
+                            reason,
+                            Reason::FactorWaits { .. }
+                                | Reason::FactorBlocked { .. }
+                                | Reason::ApplicationWaits { .. }
+                                | Reason::LongerCodes
+                        )
+                    })
+            }
             Self::RemindOfFactor => best_method == Some(&SignInMethod::EmailCode),
             Self::RemindOfPasskey => best_method == Some(&SignInMethod::SecondFactor) && !context.has_key(),
             Self::SendInvitation => account.has_unsent_invitation,

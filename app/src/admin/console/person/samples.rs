@@ -115,6 +115,7 @@ fn account() -> AccountView {
         sessions: Vec::new(),
         devices: Vec::new(),
         app_passwords: 0,
+        locked_applications: Vec::new(),
         admin_tokens: Vec::new(),
         activity: Vec::new(),
         older_events: 0,
@@ -207,6 +208,7 @@ fn locked_operator() -> Person {
     person.account.factors.push(FactorView { provider: Some("Windows Hello".into()), needs_approval: true, ..key });
     person.account.role = Some(Role::Auditor);
     person.account.app_passwords = 2;
+    person.account.locked_applications = vec!["VPN".into()];
     person.account.admin_tokens =
         vec![AdminTokenView { id: "token".into(), name: "Reports".into(), scopes, expires_at: at().rfc3339() }];
     person.sign_in.reasons = vec![Reason::FactorBlocked { factor: totp::KIND.to_string() }, Reason::RoleKeyNeeded];

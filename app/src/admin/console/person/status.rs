@@ -1,7 +1,7 @@
 //! The first thing on a person's page: whether they can sign in.
 
 use postern_core::model::Permission::ManageAccounts;
-use postern_core::model::SendLimit;
+use postern_core::model::{FAILURES_FOR_LOCKOUT, SendLimit};
 use postern_core::rules::limits;
 
 use super::action::PersonAction;
@@ -21,6 +21,10 @@ pub fn banner(context: &PersonContext) -> AnyView {
     reasons.compact_sort_by_key(|reason| !is_obstacle(reason));
     let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, context)).collect();
     items.dedup();
+    let locked = &context.account().locked_applications;
+    items.extend(
+        locked.iter().map(|name| t!("console-reason-application-locked", name = name, count = FAILURES_FOR_LOCKOUT)),
+    );
     let (tone, headline, text) = match findings.methods.first() {
         None => (Tone::Negative, t!("console-person-cannot-sign-in", name = name), None),
         Some(_) if findings.reasons.iter().any(is_obstacle) => {
@@ -30,7 +34,8 @@ pub fn banner(context: &PersonContext) -> AnyView {
         }
         Some(best) => {
             let (tone, text) = describe_method(*best, context);
-            let is_limited = context.has_reason(|reason| !matches!(reason, Reason::Invited { .. }));
+            let is_limited =
+                !locked.is_empty() || context.has_reason(|reason| !matches!(reason, Reason::Invited { .. }));
             (if is_limited { Tone::Warning } else { tone }, t!("console-person-can-sign-in", name = name), text)
         }
     };
@@ -50,6 +55,7 @@ const fn is_obstacle(reason: &Reason) -> bool {
         reason,
         Reason::Invited { .. }
             | Reason::RecoveryLinkIssued { .. }
+            | Reason::ApplicationWaits { .. }
             | Reason::LongerCodes
             | Reason::SecondFactorNeeded
             | Reason::NoRecoveryCodeLeft
@@ -123,6 +129,9 @@ fn describe(reason: &Reason, context: &PersonContext) -> String {
         Reason::FactorWaits { factor, until } => t!("console-reason-waits", method = names(factor), time = at(until)),
         Reason::FactorBlocked { factor } => {
             t!("console-reason-locked", method = names(factor), count = limits::FACTOR.blocked_at)
+        }
+        Reason::ApplicationWaits { application, until } => {
+            t!("console-reason-application-waits", name = application, time = at(until))
         }
         Reason::RecoveryLinkNeeded => t!("console-reason-recovery-link-needed"),
         Reason::RecoveryLinkIssued { until } => t!("console-reason-recovery-link-issued", time = at(until)),

@@ -67,6 +67,7 @@ const PAGES: &[(&str, &[Role])] = &[
     ("/applications/check?id=Wiki&person=grace.hopper", ALL),
     ("/applications/new", MANAGE),
     ("/applications/new/openid-connect", MANAGE),
+    ("/applications/new/radius", MANAGE),
     ("/applications/new/reverse-proxy", MANAGE),
     ("/applications/replace-secret?id=Wiki", MANAGE),
     ("/applications/remove-secret?id=Wiki", MANAGE),
@@ -108,6 +109,7 @@ const FORMS: &[(&str, Fields<'_>, &[Role])] = &[
     ("applications/access", &[("draft", "{draft}")], MANAGE),
     ("applications/add-openid", &[("name", "Chat"), ("redirect_uris", REDIRECT_URI), ("level", "2")], MANAGE),
     ("applications/add-proxy", &[("name", "Mail"), ("hosts", "mail.example.org"), ("level", "2")], MANAGE),
+    ("applications/add-radius", &[("name", "SSH"), ("radius_clients", "192.0.2.7"), ("level", "2")], MANAGE),
     ("applications/change", &[("id", "Wiki"), ("name", "Wiki"), ("redirect_uris", REDIRECT_URI)], MANAGE),
     ("applications/replace-secret", &[("id", "Wiki")], MANAGE),
     ("applications/remove-previous-secret", &[("id", "Wiki")], MANAGE),
@@ -160,7 +162,7 @@ const OCCASIONAL_FORMS: [&str; 6] = [
     "/forms/admin/person/approve-key",
 ];
 
-/// A portal with people in every state, groups, applications of both kinds and tokens.
+/// A portal with people in every state, groups, applications and tokens.
 struct Portal {
     app: TestApp,
     /// Ada's browser, which her key has proved.

@@ -2,12 +2,12 @@
 
 use postern_core::rules::level;
 
-use super::draft::{ChangeKind, Draft};
-use super::fields::{Candidates, DraftForm, fresh_field, level_field, who_fields};
+use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
+use super::fields::{Candidates, DraftForm, fresh_field, level_field, radius_level, who_fields};
 use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags};
 use crate::admin::console::Frame;
 use crate::admin::console::applications::page::can_change;
-use crate::admin::console::components::{Banner, Panel, Section, url};
+use crate::admin::console::components::{Banner, Hidden, Panel, Section, url};
 use crate::admin::{AdminService, ApplicationView, ConnectionKind, LevelCoverage, Result};
 use crate::ui::prelude::*;
 
@@ -64,10 +64,16 @@ pub fn application_form(
 ) -> AnyView {
     let hint = coverage.map_or_else(|| t!("console-access-not-saved"), admitted);
     let who = who_fields(application, &draft, candidates, t!("console-access-who-can-open"), hint);
-    let level = level_field(draft.level, None, |level| can_meet(coverage?, level));
-    let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
+    let level = if application.connection == ConnectionKind::Radius {
+        let fields = vec![("level", application.level.to_string()), ("fresh", NO_FRESHNESS_LIMIT.to_string())];
+        view! { <Hidden fields />{radius_level()} }.into_any()
+    } else {
+        let level = level_field(draft.level, None, |level| can_meet(coverage?, level));
+        let fresh = fresh_field(&draft, t!("console-access-fresh", "never"));
+        view! { <div class="level-fields">{level}{fresh}</div> }.into_any()
+    };
     let secondary = view! { <p class="hint">{t!("console-access-review", "hint")}</p> }.into_any();
-    view! { <DraftForm draft secondary>{who}<div class="level-fields">{level}{fresh}</div></DraftForm> }.into_any()
+    view! { <DraftForm draft secondary>{who}{level}</DraftForm> }.into_any()
 }
 
 fn admitted(coverage: LevelCoverage) -> String {
@@ -94,13 +100,14 @@ fn can_meet(coverage: LevelCoverage, level: u8) -> Option<String> {
 
 fn facts(application: &ApplicationView, coverage: LevelCoverage) -> AnyView {
     let who = who_tags(application.settings.who.as_deref().unwrap_or_default());
-    let level = level_and_age(application.level, application.settings.fresh);
-    let can_meet = can_meet(coverage, application.level).map(|text| view! { <p class="hint">{text}</p> });
-    view! {
-        <Section title=t!("console-access-who-can-open") hint=admitted(coverage)>{who}</Section>
-        <Section title=t!("console-required-level")>{can_meet}<p>{level}</p></Section>
-    }
-    .into_any()
+    let level = if application.connection == ConnectionKind::Radius {
+        radius_level()
+    } else {
+        let level = level_and_age(application.level, application.settings.fresh);
+        let can_meet = can_meet(coverage, application.level).map(|text| view! { <p class="hint">{text}</p> });
+        view! { <Section title=t!("console-required-level")>{can_meet}<p>{level}</p></Section> }.into_any()
+    };
+    view! { <Section title=t!("console-access-who-can-open") hint=admitted(coverage)>{who}</Section>{level} }.into_any()
 }
 
 fn rules(application: &ApplicationView, is_editable: bool) -> Option<AnyView> {

@@ -8,10 +8,10 @@ use postern_core::rules::sign_up::AllowListEntry;
 use super::draft::{ChangeKind, Draft, NO_FRESHNESS_LIMIT};
 use super::words::{Entry, age};
 use crate::admin::console::components::{
-    CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Select, find_people,
+    CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
 };
 use crate::admin::{AccountPage, AccountSummary, AdminRefusal, AdminService, ApplicationView, GroupView, Result};
-use crate::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField};
+use crate::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
 use crate::ui::prelude::*;
 
 /// The freshness that is offered, besides the saved one.
@@ -25,14 +25,24 @@ const MAX_AGES: [Duration; 5] = [
 
 /// Returns the fields `everyone`, `group` (repeated) and `level` for a new application, as `flash` echoes them.
 pub fn initial_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+    let level = flash.echoed("level").and_then(|level| level.parse().ok()).unwrap_or(DEFAULT_LEVEL);
+    (initial_who(groups, flash), level_field(Some(level), None, |_| None)).into_any()
+}
+
+/// Like [`initial_fields`], with the one level that RADIUS has.
+pub fn initial_radius_fields(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
+    let fields = vec![("level", RADIUS_LEVEL.to_string())];
+    view! { {initial_who(groups, flash)}<Hidden fields />{radius_level()} }.into_any()
+}
+
+fn initial_who(groups: Vec<GroupView>, flash: &FlashMessage) -> AnyView {
     let chosen: Vec<String> = flash.echoed_values("group").filter(|name| !name.is_empty()).map(Into::into).collect();
     let everyone = everyone_chip(flash.echoed("everyone").is_some_and(|value| !value.is_empty()));
-    let level = flash.echoed("level").and_then(|level| level.parse().ok()).unwrap_or(DEFAULT_LEVEL);
     let legend = t!("console-access-who-can-open");
-    let who = view! {
+    view! {
         <GroupPicker name="group" legend hint=t!("console-access-initial-hint") groups chosen>{everyone}</GroupPicker>
-    };
-    (who, level_field(Some(level), None, |_| None)).into_any()
+    }
+    .into_any()
 }
 
 /// Returns the `who` and the `level` that [`initial_fields`] were given. Without a choice, nobody is admitted.
@@ -167,6 +177,16 @@ pub fn level_field(chosen: Option<u8>, first: Option<AnyView>, detail: impl Fn(u
     ];
     let cards = meanings.into_iter().map(card).collect_view();
     view! { <Fieldset legend=t!("console-required-level")>{first}{cards}</Fieldset> }.into_any()
+}
+
+/// Shows the level of an application that uses RADIUS, and why there is no choice.
+pub fn radius_level() -> AnyView {
+    view! {
+        <Section title=t!("console-required-level") hint=t!("console-radius-level")>
+            <p><Level level=RADIUS_LEVEL /></p>
+        </Section>
+    }
+    .into_any()
 }
 
 /// `unset` is the label of the option without a limit of its own.

@@ -21,7 +21,7 @@ mod samples;
 mod words;
 
 pub(super) use column::{Access, access_column};
-pub(super) use fields::{initial_fields, parse_initial_fields};
+pub(super) use fields::{initial_fields, initial_radius_fields, parse_initial_fields};
 #[cfg(test)]
 pub(super) use samples::samples;
 pub(super) use words::who_tags;
