@@ -57,7 +57,13 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let routes = Routes::from_iter([
         factors.routes(&services.users, features.walkthrough),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
-        account::routes(&services.accounts, services.reports.clone(), services.notes.clone(), services.gate.clone()),
+        account::routes(
+            &services.accounts,
+            services.reports.clone(),
+            services.notes.clone(),
+            services.gate.clone(),
+            services.radius.clone(),
+        ),
         account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
         hardware_tokens::routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),

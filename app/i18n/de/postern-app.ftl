@@ -845,6 +845,32 @@ webauthn-browser-unavailable = Das Portal hat nicht geantwortet.
 webauthn-browser-failed = Ihr Browser konnte die Anfrage nicht abschließen.
     .text = Versuchen Sie es noch einmal oder verwenden Sie einen anderen Schlüssel. Nichts hat sich geändert.
 
+## How to connect to an application that uses RADIUS.
+
+connect-tile = So verbinden Sie sich
+connect-heading = Mit { $name } verbinden
+connect-intro = Diese Anwendung fragt selbst nach einem Code, ohne Browser.
+connect-application = Anwendung
+connect-link = Link
+connect-code = Wenn Sie nach einem Code oder Passwort gefragt werden, geben Sie einen Code aus Ihrer Authenticator-App oder von Ihrem Hardware-Token ein. Jeder Code gilt einmal: Nehmen Sie für eine weitere Verbindung den nächsten.
+connect-refused = Werden Sie abgelehnt, steht der Grund in Ihrer Aktivität.
+    .action = Aktivität anzeigen
+connect-no-app = Fügen Sie zuerst eine Authenticator-App hinzu
+    .text = Diese Anwendung kann weder Passkeys noch E-Mail-Codes verwenden. Sie braucht einen Code aus einer Authenticator-App oder von einem Hardware-Token.
+    .action = Authenticator-App hinzufügen
+    .tile = Braucht eine Authenticator-App
+connect-mailbox = Bestätigen Sie zuerst Ihre E-Mail-Adresse
+    .text = Diese Anwendung lehnt Ihre Codes ab, bis Sie zeigen, dass Sie Ihre E-Mails lesen können.
+    .action = Per E-Mail bestätigen
+    .tile = Braucht einen E-Mail-Code
+connect-locked = Nach zu vielen falschen Codes gesperrt
+    .text = Diese Anwendung lehnt alle Ihre Codes ab, bis Sie sie entsperren. Sonst ist nichts gesperrt. Kamen die falschen Codes nicht von Ihnen, versucht vielleicht jemand, sie zu erraten: Informieren Sie Ihren Administrator.
+    .action = Entsperren
+    .tile = Nach falschen Codes gesperrt
+connect-unlocked = { $name } ist entsperrt.
+    .text = Mit Ihrem nächsten Code können Sie sich verbinden.
+step-up-intro-unlock-application = Sie möchten eine Anwendung entsperren. { step-up-reason }
+
 ## Recovery codes
 
 recovery-codes-label-name = Wiederherstellungscode

@@ -853,6 +853,32 @@ webauthn-browser-unavailable = The portal did not respond.
 webauthn-browser-failed = Your browser could not complete the request.
     .text = Try again, or use another key. Nothing has changed.
 
+## How to connect to an application that uses RADIUS.
+
+connect-tile = How to connect
+connect-heading = Connect to { $name }
+connect-intro = This application asks for a code itself, without a browser.
+connect-application = Application
+connect-link = Link
+connect-code = When you are asked for a code or a password, enter a code from your authenticator app or hardware token. Each code works once: to connect again, use the next one.
+connect-refused = If you are refused, your activity says why.
+    .action = Show activity
+connect-no-app = Add an authenticator app first
+    .text = This application cannot use passkeys or email codes. It needs a code from an authenticator app or a hardware token.
+    .action = Add an authenticator app
+    .tile = Needs an authenticator app
+connect-mailbox = Confirm your email address first
+    .text = This application refuses your codes until you show that you can read your email.
+    .action = Confirm by email
+    .tile = Needs an email code
+connect-locked = Locked after too many wrong codes
+    .text = This application refuses all your codes until you unlock it. Nothing else is locked. If the wrong codes were not yours, someone may be guessing: tell your administrator.
+    .action = Unlock
+    .tile = Locked after wrong codes
+connect-unlocked = { $name } is unlocked.
+    .text = You can connect with your next code.
+step-up-intro-unlock-application = You are about to unlock an application. { step-up-reason }
+
 ## Recovery codes
 
 recovery-codes-label-name = Recovery code

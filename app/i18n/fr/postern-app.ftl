@@ -853,6 +853,32 @@ webauthn-browser-unavailable = Le portail n’a pas répondu.
 webauthn-browser-failed = Votre navigateur n’a pas pu traiter la demande.
     .text = Réessayez ou utilisez une autre clé. Rien n’a été modifié.
 
+## How to connect to an application that uses RADIUS.
+
+connect-tile = Comment se connecter
+connect-heading = Se connecter à { $name }
+connect-intro = Cette application demande elle-même un code, sans navigateur.
+connect-application = Application
+connect-link = Lien
+connect-code = Lorsqu’un code ou un mot de passe vous est demandé, saisissez un code de votre application d’authentification ou de votre jeton matériel. Chaque code ne sert qu’une fois : pour vous reconnecter, utilisez le suivant.
+connect-refused = En cas de refus, votre activité en indique la raison.
+    .action = Afficher l’activité
+connect-no-app = Ajoutez d’abord une application d’authentification
+    .text = Cette application n’accepte ni les clés d’accès ni les codes par e-mail. Il lui faut un code d’une application d’authentification ou d’un jeton matériel.
+    .action = Ajouter une application d’authentification
+    .tile = Nécessite une application d’authentification
+connect-mailbox = Confirmez d’abord votre adresse e-mail
+    .text = Cette application refuse vos codes tant que vous n’avez pas montré que vous pouvez lire vos e-mails.
+    .action = Confirmer par e-mail
+    .tile = Nécessite un code par e-mail
+connect-locked = Blocage après trop de codes erronés
+    .text = Cette application refuse tous vos codes tant que vous ne l’avez pas débloquée. Rien d’autre n’est bloqué. Si les codes erronés ne venaient pas de vous, quelqu’un essaie peut-être de les deviner : prévenez votre administrateur.
+    .action = Débloquer
+    .tile = Bloquée après des codes erronés
+connect-unlocked = L’application { $name } est débloquée.
+    .text = Vous pouvez vous connecter avec votre prochain code.
+step-up-intro-unlock-application = Vous allez débloquer une application. { step-up-reason }
+
 ## Recovery codes
 
 recovery-codes-label-name = Code de récupération

@@ -11,7 +11,9 @@ use crate::oidc::DeviceView;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::Result;
 use postern_core::factor::email_code::KIND as EMAIL;
-use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, SessionContext, Timestamp};
+use postern_core::model::{
+    Account, AppPassword, Event, EventKind, GroupName, RadiusRefusal, Refusal, SessionContext, Timestamp,
+};
 
 /// A human-readable export of an account's data, excluding secrets.
 #[derive(Clone, Debug, Serialize)]
@@ -27,6 +29,8 @@ pub struct Export {
     pub factors: Vec<ExportedFactor>,
     pub devices: Vec<DeviceView>,
     pub app_passwords: Vec<ExportedAppPassword>,
+    /// The names of the applications that wrong codes over RADIUS have locked.
+    pub locked_applications: Vec<String>,
     pub activity: Vec<ExportedEvent>,
 }
 
@@ -70,6 +74,24 @@ pub struct ExportedEvent {
     pub what: EventKind,
     pub factor: String,
     pub network: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub application: Option<String>,
+    /// Why an attempt over RADIUS was refused, such as `wrong_code`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<&'static str>,
+}
+
+impl From<Event> for ExportedEvent {
+    fn from(event: Event) -> Self {
+        Self {
+            at: event.at.rfc3339(),
+            what: event.kind,
+            factor: event.factor.to_string(),
+            network: event.source.to_string(),
+            application: event.application,
+            reason: event.refusal.map(RadiusRefusal::name),
+        }
+    }
 }
 
 impl Accounts {
@@ -79,7 +101,7 @@ impl Accounts {
     /// Fails if the session has ended or needs a step-up.
     pub async fn export(&self, context: &SessionContext) -> Result<Export> {
         let state = self.users.load_session_state(context).await?;
-        let Account { user_name, display_name, created_at, groups, app_passwords, .. } =
+        let Account { user_name, display_name, created_at, groups, app_passwords, radius_failures, .. } =
             state.account().ok_or(Refusal::NoSession)?;
         self.users
             .update(context, |user, effects| {
@@ -94,12 +116,7 @@ impl Accounts {
             last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
         });
         let devices = self.devices(&state).await?;
-        let activity = self.activity(context).await?.into_iter().map(|event| ExportedEvent {
-            at: event.at.rfc3339(),
-            what: event.kind,
-            factor: event.factor.to_string(),
-            network: event.source.to_string(),
-        });
+        let activity = self.activity(context).await?.into_iter().map(ExportedEvent::from);
         let catalog = self.registry.current().await?;
         Ok(Export {
             exported_at: state.now.rfc3339(),
@@ -112,6 +129,7 @@ impl Accounts {
             factors: factors.collect(),
             devices: devices.into_iter().map(DeviceView::from).collect(),
             app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
+            locked_applications: catalog.locked_names(radius_failures),
             activity: activity.collect(),
         })
     }

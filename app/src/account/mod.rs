@@ -11,6 +11,7 @@ mod suggestion;
 
 use crate::factors::webauthn::SecurityKeys;
 use crate::gate::Gate;
+use crate::radius::Radius;
 use crate::session::Notes;
 use crate::ui::Routes;
 
@@ -29,7 +30,7 @@ pub use service::Accounts;
 pub use suggestion::Suggestion;
 
 /// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
-pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate) -> Routes {
+pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
     let users = &accounts.users;
     pages::security::routes()
         .merge(pages::activity::routes())
@@ -45,6 +46,7 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate) -
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
         .merge(pages::home::routes())
+        .merge(pages::connect::routes(radius))
         .merge(pages::add_factor::routes())
         .provide(accounts.clone())
         .merge(pages::report::routes(reports, notes))

@@ -42,6 +42,8 @@ pub enum Page {
     StepUp,
     /// The applications of an account.
     Account,
+    /// How to connect to an application that uses RADIUS.
+    Connect,
     /// Sign-in methods, recovery codes and devices.
     Security,
     Activity,
@@ -167,6 +169,7 @@ impl Page {
             Self::SetupPasskey => "/setup/passkey",
             Self::StepUp => "/step-up",
             Self::Account => "/account",
+            Self::Connect => "/account/connect",
             Self::Security => "/account/security",
             Self::Activity => "/account/activity",
             Self::Profile => "/account/profile",

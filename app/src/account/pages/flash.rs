@@ -25,6 +25,8 @@ pub(super) enum AccountOutcome {
     AppPasswordRemoved,
     AddressChanged(String),
     AddressReleased,
+    /// Holds the name of the application.
+    ApplicationUnlocked(String),
 }
 
 impl AccountOutcome {
@@ -32,6 +34,7 @@ impl AccountOutcome {
     pub(super) fn redirect(self) -> Reply {
         let page = match self {
             Self::NameChanged | Self::AddressChanged(_) | Self::AddressReleased => Page::Profile,
+            Self::ApplicationUnlocked(_) => Page::Connect,
             _ => starting_page(),
         };
         let is_error = matches!(self, Self::UnknownFingerprint);
@@ -56,6 +59,9 @@ impl AccountOutcome {
                 Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
             }
             Self::AddressReleased => message!("recovery-address-released"),
+            Self::ApplicationUnlocked(name) => {
+                Message::new(t!("connect-unlocked", name = name), t!("connect-unlocked", "text"))
+            }
         })
     }
 }

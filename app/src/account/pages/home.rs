@@ -3,6 +3,7 @@
 use postern_core::model::{FactorStrength, Refusal};
 
 use super::add_factor::{token_link, upcoming_level_text};
+use super::connect;
 use super::flash::flash_note;
 use crate::account::service::Accounts;
 use crate::account::suggestion::Suggestion;
@@ -89,23 +90,31 @@ fn HomePage(home: Home) -> impl IntoView {
     }
 }
 
-/// Links to an application, or to the page that adds what the account lacks for it.
+/// Links to an application, to the page that says how to connect to it, or to one that adds what the account lacks.
 fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
-    let ApplicationVerdict { name, description, url, access, .. } = application;
+    let ApplicationVerdict { id, name, description, url, uses_radius, access, .. } = application;
+    let (href, icon, description) = match url {
+        Some(url) if !uses_radius => (url, IconName::ArrowUpRight, description),
+        _ => (connect::url(&id), IconName::ChevronRight, description.or_else(|| Some(t!("connect-tile")))),
+    };
     let obstacle = match access {
         AccessVerdict::LevelTooLow { level, .. } if level < FactorStrength::Key.level() => {
-            Some((t!("applications-needs"), Page::AddFactor))
+            Some((t!("applications-needs"), Page::AddFactor.to_string()))
         }
         AccessVerdict::LevelTooLow { .. } if has_unapproved_key => {
-            Some((t!("applications-needs", "approval"), Page::Security))
+            Some((t!("applications-needs", "approval"), Page::Security.to_string()))
         }
-        AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::AddPasskey)),
+        AccessVerdict::LevelTooLow { .. } => Some((t!("applications-needs", "passkey"), Page::AddPasskey.to_string())),
+        AccessVerdict::NoAuthenticator => Some((t!("connect-no-app", "tile"), href.clone())),
+        AccessVerdict::Locked => Some((t!("connect-locked", "tile"), href.clone())),
+        // Other applications ask for the email code on the way.
+        AccessVerdict::MailboxNotVerified if uses_radius => Some((t!("connect-mailbox", "tile"), href.clone())),
         _ => None,
     };
     let is_locked = obstacle.is_some();
     let (href, caption) = match obstacle {
-        Some((text, page)) => (page.to_string(), Some(view! { <Icon name=IconName::Key />{text} }.into_any())),
-        None => (url, description.map(IntoAny::into_any)),
+        Some((text, href)) => (href, Some(view! { <Icon name=IconName::Key />{text} }.into_any())),
+        None => (href, description.map(IntoAny::into_any)),
     };
     view! {
         <li>
@@ -115,7 +124,7 @@ fn tile(application: ApplicationVerdict, has_unapproved_key: bool) -> AnyView {
                     <span class="tile-name">{name}</span>
                     {caption.map(|caption| view! { <span class="tile-small">{caption}</span> })}
                 </span>
-                {(!is_locked).then(|| view! { <Icon name=IconName::ArrowUpRight /> })}
+                {(!is_locked).then(|| view! { <Icon name=icon /> })}
             </a>
         </li>
     }
@@ -178,9 +187,11 @@ pub(super) fn samples(samples: &mut crate::ui::samples::Samples) {
     use crate::applications::UpcomingLevel;
 
     let application = |name: &str, description: &str, access| ApplicationVerdict {
+        id: name.to_lowercase(),
         name: name.to_owned(),
         description: Some(description.to_owned()),
-        url: format!("https://{}.example.org/", name.to_lowercase()),
+        url: Some(format!("https://{}.example.org/", name.to_lowercase())),
+        uses_radius: false,
         access,
         needs_factor_by: None,
     };
@@ -201,5 +212,13 @@ pub(super) fn samples(samples: &mut crate::ui::samples::Samples) {
         let home = Home { suggestion: Some(suggestion), applications: applications.clone(), ..Home::default() };
         samples.add(format!("home-{name}"), PAGE, || view! { <HomePage home /> });
     }
+    let verdicts = [
+        AccessVerdict::Allowed { level: 2 },
+        AccessVerdict::NoAuthenticator,
+        AccessVerdict::MailboxNotVerified,
+        AccessVerdict::Locked,
+    ];
+    let home = Home { applications: verdicts.map(connect::sample_application).into(), ..Home::default() };
+    samples.add("home-radius", PAGE, || view! { <HomePage home /> });
     samples.add("home-empty", PAGE, || view! { <HomePage home=Home::default() /> });
 }

@@ -36,6 +36,7 @@ const SUPPORT: &str = "the front desk, extension 12";
 
 pub(crate) fn samples(samples: &mut Samples) {
     super::home::samples(samples);
+    super::connect::samples(samples);
     super::add_factor::samples(samples);
     security(samples);
     activity_and_profile(samples);

@@ -88,7 +88,7 @@ const ADMIN_FORMS: [(&str, &[&str]); 26] = [
 ];
 
 /// Forms without user-editable fields.
-const BUTTON_ONLY_FORMS: [&str; 23] = [
+const BUTTON_ONLY_FORMS: [&str; 24] = [
     "/forms/account/totp/begin",
     "/forms/account/hotp/begin",
     "/forms/admin/applications/remove-previous-secret",
@@ -101,6 +101,7 @@ const BUTTON_ONLY_FORMS: [&str; 23] = [
     "/forms/account/release-address",
     "/forms/account/remove-app-password",
     "/forms/account/distrust",
+    "/forms/account/unlock-application",
     "/forms/clients/keep",
     "/forms/clients/options",
     "/forms/clients/saved",

@@ -18,7 +18,7 @@ use crate::http::oidc::client::{declare, settings};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that always succeed in a valid, recently verified session.
-const INFALLIBLE_FORMS: [&str; 20] = [
+const INFALLIBLE_FORMS: [&str; 21] = [
     "/forms/account/address/another",
     "/forms/account/dismiss-suggestion",
     "/forms/account/distrust",
@@ -26,6 +26,7 @@ const INFALLIBLE_FORMS: [&str; 20] = [
     "/forms/account/export",
     "/forms/account/remove-app-password",
     "/forms/account/sign-out-device",
+    "/forms/account/unlock-application",
     "/forms/admin/audit/verify",
     "/forms/admin/hide-checklist",
     "/forms/clients/another",
