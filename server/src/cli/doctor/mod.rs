@@ -173,8 +173,13 @@ async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
         }
     }
     let finding = |(warning, names): (Warning, Vec<String>)| {
-        let severity =
-            if matches!(warning, Warning::Host { .. } | Warning::OpenedPath { .. }) { Problem } else { Advice };
+        let severity = match warning {
+            Warning::Host { .. }
+            | Warning::OpenedPath { .. }
+            | Warning::RadiusOff
+            | Warning::RadiusClientTaken { .. } => Problem,
+            _ => Advice,
+        };
         let subject = if warning == Warning::Level3WithoutGroups { "level 3" } else { "applications" };
         (subject, (severity, format!("{}: {}", names.join(", "), warning.describe())))
     };

@@ -12,16 +12,18 @@ use crate::cli::examples;
 #[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
 pub enum AppsCommand {
     /// Adds an application. Without --group and --who, it admits every account
-    #[command(group = ArgGroup::new("connection").args(["hosts", "redirect_uris"]).required(true))]
+    #[command(group = ArgGroup::new("connection").args(["hosts", "redirect_uris", "radius_clients"]).required(true))]
+    #[command(override_usage = "postern apps add <NAME> <--host|--redirect-uri|--radius-client> [OPTIONS]")]
     #[command(after_help = examples(&[
         "apps add Wiki --host wiki.example.org --group staff",
         "apps add Forge --redirect-uri https://forge.example.org/callback",
+        "apps add SSH --radius-client 10.0.0.0/24 --group it",
     ]))]
     Add {
         /// The name that people see
         name: String,
         /// Has no secret, and must use PKCE
-        #[arg(long, conflicts_with = "hosts", help_heading = "OpenID Connect")]
+        #[arg(long, conflicts_with_all = ["hosts", "radius_clients"], help_heading = "OpenID Connect")]
         public: bool,
         #[command(flatten)]
         settings: Box<AppSettings>,
@@ -52,10 +54,10 @@ pub enum AppsCommand {
     /// Removes an application, which ends its OpenID Connect tokens
     #[command(after_help = examples(&["apps remove Wiki"]))]
     Remove(App),
-    /// Prints a new client secret. The previous one works until it is removed
+    /// Prints a new secret. The previous one works until it is removed
     #[command(after_help = examples(&["apps new-secret Forge"]))]
     NewSecret(App),
-    /// Ends the previous client secret
+    /// Ends the previous secret
     #[command(after_help = examples(&["apps remove-previous-secret Forge"]))]
     RemovePreviousSecret(App),
     /// Publishes new keys for ID tokens, which begin to sign after a day
@@ -99,7 +101,7 @@ pub struct AppSettings {
     /// A host within gate.cookie_domains (repeatable)
     #[arg(long = "host", value_name = "HOST", help_heading = "Reverse proxy")]
     hosts: Vec<String>,
-    /// Such as '/assets public' or '/admin who=group:it level=3 fresh=10m methods=GET,POST' (repeatable; first match wins)
+    /// Such as '/assets public' or '/admin level=3' (repeatable)
     #[arg(long = "path", value_name = "RULE", value_parser = parse_path_rule, help_heading = "Reverse proxy")]
     paths: Vec<PathRuleFields>,
     /// The target after sign-in (repeatable)
@@ -124,6 +126,13 @@ pub struct AppSettings {
     /// Where logouts are sent
     #[arg(long, value_name = "URI", help_heading = "OpenID Connect")]
     backchannel_logout_uri: Option<String>,
+    /// Source range (repeatable)
+    #[arg(long = "radius-client", value_name = "CIDR", help_heading = "RADIUS")]
+    radius_clients: Vec<String>,
+    /// Answers unsigned requests
+    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+    #[arg(hide_possible_values = true, help_heading = "RADIUS")]
+    allow_missing_message_authenticator: Option<bool>,
 }
 
 impl From<AppSettings> for ApplicationFields {
@@ -144,6 +153,8 @@ impl From<AppSettings> for ApplicationFields {
             scopes: given(settings.scopes),
             refresh_lifetime: settings.refresh_lifetime,
             allow_http: settings.allow_http,
+            radius_clients: given(settings.radius_clients),
+            require_message_authenticator: settings.allow_missing_message_authenticator.map(|allows| !allows),
             ..Self::default()
         }
     }

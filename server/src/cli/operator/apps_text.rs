@@ -1,5 +1,7 @@
 //! Formats applications and groups for a terminal.
 
+use std::net::SocketAddr;
+
 use postern_app::admin::{
     AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView,
     ConnectionKind, GroupView, RefusalView,
@@ -9,19 +11,21 @@ use postern_app::applications::{ApplicationFields, Source, Warning};
 use super::apps::{format_path_rule, format_seconds};
 use super::text::{lines, list, sanitize, table};
 
+const SHOWN_ONCE: &str = "Store the secret now. It cannot be shown again.";
+
 pub fn applications(applications: &[ApplicationView]) -> String {
     let row = |application: &ApplicationView| {
-        let ApplicationFields { hosts, redirect_uris, .. } = &application.settings;
+        let ApplicationFields { hosts, redirect_uris, radius_clients, .. } = &application.settings;
         [
             sanitize(&application.name),
             application.client_id.clone().unwrap_or_else(|| "-".to_owned()),
             level(application),
             sanitize(&who(&application.settings)),
             source(application.source).to_owned(),
-            list(hosts.as_deref().or(redirect_uris.as_deref()).unwrap_or_default()),
+            list(hosts.as_deref().or(redirect_uris.as_deref()).or(radius_clients.as_deref()).unwrap_or_default()),
         ]
     };
-    table(["NAME", "CLIENT ID", "LEVEL", "WHO", "DEFINED IN", "HOSTS OR REDIRECT URIS"], applications.iter().map(row))
+    table(["NAME", "CLIENT ID", "LEVEL", "WHO", "DEFINED IN", "ADDRESSES"], applications.iter().map(row))
 }
 
 pub fn details(ApplicationDetails { application, refusals }: &ApplicationDetails) -> String {
@@ -39,7 +43,10 @@ fn settings(application: &ApplicationView) -> String {
         ConnectionKind::OpenId if settings.public == Some(true) => "OpenID Connect, public client",
         ConnectionKind::OpenId => "OpenID Connect",
         ConnectionKind::ReverseProxy => "reverse proxy",
+        ConnectionKind::Radius => "RADIUS",
     };
+    let message_authenticator =
+        settings.require_message_authenticator.map(|is_required| if is_required { "required" } else { "optional" });
     let mut fields = vec![
         ("description", settings.description.clone()),
         ("connection", Some(connection.to_owned())),
@@ -57,9 +64,11 @@ fn settings(application: &ApplicationView) -> String {
         ("default scopes", settings.scopes.as_deref().map(list)),
         ("refresh lifetime", settings.refresh_lifetime.map(format_seconds)),
         ("algorithm", settings.algorithm.clone()),
+        ("RADIUS clients", settings.radius_clients.as_deref().map(list)),
+        ("Message-Authenticator", message_authenticator.map(str::to_owned)),
     ];
     fields.extend(settings.paths.iter().flatten().map(|rule| ("path", Some(format_path_rule(rule)))));
-    let fields = fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:19}  {}", value?)));
+    let fields = fields.into_iter().filter_map(|(label, value)| Some(format!("  {label:21}  {}", value?)));
     lines(std::iter::once(application.name.clone()).chain(fields))
 }
 
@@ -106,13 +115,17 @@ fn people(heading: &str, AffectedPeople { total, items }: &AffectedPeople) -> St
     lines(std::iter::once(format!("{heading}: {count}")).chain(items.iter().map(person)).chain(more))
 }
 
-pub fn credentials(credentials: &ApplicationCredentials) -> String {
+pub fn credentials(credentials: &ApplicationCredentials, radius_address: Option<SocketAddr>) -> String {
     let warnings = warnings(&credentials.warnings);
+    if let Some(secret) = &credentials.secret {
+        let port = radius_address.map(|address| format!("port:    {} (UDP)\n", address.port())).unwrap_or_default();
+        return format!("{port}secret:  {}\n{SHOWN_ONCE}\n{warnings}", secret.expose());
+    }
     let (Some(issuer), Some(client_id)) = (&credentials.issuer, &credentials.client_id) else {
         return format!("The application is protected once its proxy asks Postern about each request.\n{warnings}");
     };
     let secret = match &credentials.client_secret {
-        Some(secret) => format!("client_secret:  {}\nStore the secret now. It cannot be shown again.", secret.expose()),
+        Some(secret) => format!("client_secret:  {}\n{SHOWN_ONCE}", secret.expose()),
         None => "The application has no secret, and must use PKCE.".to_owned(),
     };
     format!("issuer:         {issuer}\nclient_id:      {client_id}\n{secret}\n{warnings}")

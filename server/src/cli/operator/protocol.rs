@@ -88,7 +88,7 @@ pub enum AccountsCommand {
         #[arg(long, value_name = "IP")]
         from: Option<IpAddr>,
     },
-    /// Clears failed attempts and lockouts
+    /// Clears failed attempts, and unlocks factors and RADIUS applications
     #[command(after_help = examples(&["accounts unblock ada@example.org"]))]
     Unblock(Account),
     /// Removes all second factors, app passwords and sessions

@@ -3,9 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, FactorView, HardwareTokenView,
-    Invitation, IssuedRecoveryLink, Reason,
+    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView,
+    HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
 };
+use postern_app::applications::{AccessVerdict, ApplicationVerdict};
 use postern_app::audit::Verification;
 use postern_app::clients::ClientSummary;
 use postern_app::directory::{LinkStatus, LinkView};
@@ -15,6 +16,8 @@ use postern_app::setup::IssuedSetupLink;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;
+
+const UNBLOCK: &str = "Run `postern accounts unblock`.";
 
 pub fn json_line(value: &impl Serialize) -> String {
     // Only maps with keys other than strings fail to encode.
@@ -202,6 +205,7 @@ pub fn account(account: &AccountView) -> String {
         ("last used", Some(last_used(account.last_used_at.as_deref()))),
         ("invited", account.has_unsent_invitation.then(|| "not yet".to_owned())),
         ("disabled", disabled(account)),
+        ("locked", locked_applications(account)),
         ("role", account.role.map(|role| role.name().to_owned())),
         ("groups", Some(list(&account.groups))),
     ];
@@ -229,21 +233,23 @@ pub fn account(account: &AccountView) -> String {
         }));
     }
     lines.push("Activity".to_owned());
-    let activity = account.activity.iter().map(|event| {
-        format!(
-            "  {}  {}, {}, from {}",
-            event.at,
-            split_camel_case(&event.what),
-            event.factor,
-            sanitize(&event.network)
-        )
-    });
-    lines.extend(or_placeholder(activity.collect()));
+    lines.extend(or_placeholder(account.activity.iter().map(event).collect()));
     if account.older_events > 0 {
         let AccountView { older_events, user_name, .. } = account;
         lines.push(format!("  and {older_events} older events: see `postern audit export --account {user_name}`"));
     }
     lines.join("\n") + "\n"
+}
+
+fn locked_applications(account: &AccountView) -> Option<String> {
+    let names = &account.locked_applications;
+    (!names.is_empty()).then(|| format!("{}. {UNBLOCK}", list(names)))
+}
+
+fn event(EventView { at, what, factor, network, application, reason }: &EventView) -> String {
+    let subject = application.as_ref().unwrap_or(factor);
+    let reason = reason.as_ref().map(|reason| format!(" ({})", reason.replace('_', " "))).unwrap_or_default();
+    sanitize(&format!("  {at}  {}{reason}, {subject}, from {network}", split_camel_case(what)))
 }
 
 fn disabled(account: &AccountView) -> Option<String> {
@@ -321,8 +327,13 @@ pub fn diagnosis(diagnosis: &Diagnosis) -> String {
         findings.push("nothing prevents sign-in. If no code arrives, check /readyz and the mail server.".to_owned());
     }
     let refused = diagnosis.applications.iter().filter(|application| !application.access.is_allowed());
-    findings.extend(refused.map(|application| format!("{}: {}", application.name, application.access.describe())));
+    findings.extend(refused.map(refused_application));
     lines(findings.iter().map(|finding| format!("{address}: {finding}")))
+}
+
+fn refused_application(ApplicationVerdict { name, access, .. }: &ApplicationVerdict) -> String {
+    let finding = format!("{name}: {}", access.describe());
+    if *access == AccessVerdict::Locked { format!("{finding} {UNBLOCK}") } else { finding }
 }
 
 fn reason_text(reason: &Reason) -> String {
@@ -349,6 +360,9 @@ fn reason_text(reason: &Reason) -> String {
         }
         Reason::FactorBlocked { factor } => format!(
             "{factor}: locked after 50 failed attempts, until another factor or a recovery code is verified. Unblocking unlocks it."
+        ),
+        Reason::ApplicationWaits { application, until } => format!(
+            "{application}: too many wrong codes; the next attempt is allowed at {until}. Unblocking ends the wait."
         ),
         Reason::RecoveryLinkNeeded => {
             "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
@@ -508,6 +522,7 @@ mod tests {
             unconfirmed_tokens: Vec::new(),
             admin_tokens: Vec::new(),
             older_events: 8,
+            locked_applications: Vec::new(),
             last_email: None,
             address: display_address("ada@example.org"),
             created_at: String::new(),
@@ -538,6 +553,7 @@ mod tests {
             (Reason::Invited { until: until() }, "2027-01-15"),
             (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many failed attempts"),
             (Reason::FactorBlocked { factor: factor() }, "Unblocking unlocks it"),
+            (Reason::ApplicationWaits { application: "SSH".to_owned(), until: until() }, "SSH: too many wrong codes"),
             (Reason::RecoveryLinkNeeded, "recovery-link"),
             (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),
             (Reason::LongerCodes, "8 digits"),

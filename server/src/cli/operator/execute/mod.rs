@@ -9,7 +9,8 @@ use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::Services;
 use postern_app::admin::{
-    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, AuditQuery, ExportFormat, GroupFields,
+    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery,
+    ExportFormat, GroupFields,
 };
 use postern_app::api::ToProblem as _;
 use postern_app::applications::ApplicationFields;
@@ -75,7 +76,7 @@ async fn dispatch(
         Request::Accounts(command) => accounts(admin, command, mail_failure, replies).await?,
         Request::Invitations(command) => invitations(admin, command).await?,
         Request::Tokens(command) => tokens(admin, command).await?,
-        Request::Apps(command) => Box::pin(apps(admin, command)).await?,
+        Request::Apps(command) => Box::pin(apps(services, admin, command)).await?,
         Request::Groups(command) => groups(admin, command).await?,
         Request::Directory(command) => Box::pin(directory::execute(services, admin, command, replies)).await?,
         Request::DirectorySummary => directory::summarize(admin).await?,
@@ -230,13 +231,15 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
-async fn apps(admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+async fn apps(services: &Services, admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+    let radius_address = services.backend.settings.radius_address;
+    let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
     Ok(match command {
         AppsCommand::Add { name, public, settings } => {
             let mut fields =
                 ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
             fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
-            Output::new(&admin.register_application(&fields).await?, apps_text::credentials)
+            Output::new(&admin.register_application(&fields).await?, credentials)
         }
         AppsCommand::List => Output::new(admin.applications().await?.as_slice(), apps_text::applications),
         AppsCommand::Show(application) => Output::new(&admin.application(&application.name).await?, apps_text::details),
@@ -253,7 +256,7 @@ async fn apps(admin: &AdminService, command: AppsCommand) -> admin::Result<Outpu
             admin.remove_application(&application.name).await.map(|()| Output::done())?
         }
         AppsCommand::NewSecret(application) => {
-            Output::new(&admin.replace_application_secret(&application.name).await?, apps_text::credentials)
+            Output::new(&admin.replace_application_secret(&application.name).await?, credentials)
         }
         AppsCommand::RemovePreviousSecret(application) => {
             admin.remove_previous_secret(&application.name).await.map(|()| Output::done())?
