@@ -9,6 +9,7 @@ mod harness;
 mod i18n;
 mod operator;
 mod quorum;
+mod radius;
 mod rules;
 mod sample_company;
 mod security_keys;

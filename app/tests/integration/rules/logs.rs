@@ -1,7 +1,5 @@
 //! Logs record authentication events and contain no secrets.
 
-use std::io;
-use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use data_encoding::BASE64;
@@ -12,31 +10,10 @@ use postern_core::factor::totp::KIND;
 use postern_core::port::{Expect, Store, Write};
 use postern_core::seal::Sealer;
 use postern_core::testing::SeededEntropy;
-use tracing::level_filters::LevelFilter;
-use tracing::subscriber::DefaultGuard;
-use tracing_subscriber::fmt::MakeWriter;
 
-use crate::harness::{ADA, ResultExt, TestApp, masters};
-
-/// Captures this thread's log output at every level.
-#[derive(Clone, Default)]
-struct Log(Arc<Mutex<Vec<u8>>>);
+use crate::harness::{ADA, Log, ResultExt, TestApp, masters};
 
 impl Log {
-    fn capture() -> (Self, DefaultGuard) {
-        let log = Self::default();
-        let subscriber = tracing_subscriber::fmt()
-            .with_max_level(LevelFilter::TRACE)
-            .with_ansi(false)
-            .with_writer(log.clone())
-            .finish();
-        (log, tracing::subscriber::set_default(subscriber))
-    }
-
-    fn text(&self) -> String {
-        String::from_utf8(self.0.lock().expect("no panic").clone()).expect("text")
-    }
-
     /// Returns the `result` field of each authentication event logged since the previous call.
     fn events(&self, seen: &mut usize) -> Vec<String> {
         let text = self.text();
@@ -44,24 +21,6 @@ impl Log {
         *seen += new.len();
         let result = |line: &&str| line.split("result=").nth(1).unwrap_or_default().replace('"', "");
         new.iter().map(result).collect()
-    }
-}
-
-impl io::Write for Log {
-    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        self.0.lock().expect("no panic").extend_from_slice(bytes);
-        Ok(bytes.len())
-    }
-
-    fn flush(&mut self) -> io::Result<()> {
-        Ok(())
-    }
-}
-
-impl MakeWriter<'_> for Log {
-    type Writer = Self;
-    fn make_writer(&self) -> Self {
-        self.clone()
     }
 }
 

@@ -1,0 +1,15 @@
+//! Codes over RADIUS, from the datagram to the store.
+
+mod setup;
+mod wire;
+
+mod challenges;
+mod clients;
+mod codec;
+mod codes;
+mod fuzz;
+mod lockout;
+mod outages;
+mod records;
+mod retransmissions;
+mod strangers;
