@@ -78,6 +78,8 @@ pub struct TestApp {
     pub origin: String,
     /// The metrics address of the most recently started instance.
     pub metrics: Option<SocketAddr>,
+    /// The RADIUS address of the most recently started instance.
+    pub radius: Option<SocketAddr>,
     clock: Arc<ManualClock>,
     pub mail: SmtpServer,
     pub backend: Backend,
@@ -161,6 +163,7 @@ impl TestApp {
             address: SocketAddr::from(([127, 0, 0, 1], 0)),
             origin: String::new(),
             metrics: None,
+            radius: None,
             clock: Arc::new(ManualClock::default()),
             mail,
             backend,
@@ -204,6 +207,7 @@ impl TestApp {
             Platform { clock: self.clock.clone(), extra_factors: self.extra_factors.clone(), ..Platform::default() };
         let app = App::open(&config, platform).await.expect("the portal opens");
         self.metrics = app.metrics_address;
+        self.radius = app.radius_address;
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
         let stop = app.shutdown_token();

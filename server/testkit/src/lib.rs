@@ -14,6 +14,7 @@ pub mod operator;
 pub mod phone;
 pub mod process;
 pub mod prometheus;
+pub mod radius;
 pub mod redis;
 mod response;
 pub mod samba;

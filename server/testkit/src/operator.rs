@@ -19,6 +19,7 @@ use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::testing::InlinePool;
 
+use crate::phone::Phone;
 use crate::process::Process;
 use crate::redis::RedisServer;
 
@@ -80,24 +81,7 @@ impl Postern {
     pub async fn with_account(self) -> Self {
         let (services, store) = self.services().await;
         let now = SystemClock.now();
-        let session = services.users.begin_session(Network::LOCAL).await.expect("a session");
-        let browser = Browser {
-            name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
-            ..Browser::default()
-        };
-        let mut context = SessionContext::new(session, Network::LOCAL, browser);
-        services.email_codes.send(&context, CodeForm::SignIn, ADA).await.expect("an email");
-        let until = now + Duration::from_mins(1);
-        let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");
-        store.finish(job.id).await.expect("a store");
-        let email = services.emails.open_job(&job).await.expect("an email").expect("a rendered email");
-        let code = email.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
-        let SignInOutcome::SignedIn(signed_in) =
-            services.sign_in.verify_email_code(&context, &code).await.expect("sign-in succeeds")
-        else {
-            panic!("unexpected second-factor step")
-        };
-        context.session = signed_in.session;
+        let context = sign_up(&services, &*store).await;
         let enrolment = services.totp.begin_enrolment(&context, Setting::default(), None).await.expect("an enrolment");
         let secret = BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
         let app = State::new(Setting::default(), Secret::new(secret), String::new());
@@ -117,6 +101,18 @@ impl Postern {
         services.upkeep.catch_up().await.expect("a store");
         drop((services, store));
         self
+    }
+
+    /// Creates an account with an authenticator app, whose current code is used.
+    pub async fn with_authenticator(self) -> (Self, Phone) {
+        let (services, store) = self.services().await;
+        let context = sign_up(&services, &*store).await;
+        let enrolment = services.totp.begin_enrolment(&context, Setting::default(), None).await.expect("an enrolment");
+        let phone = Phone::scan(enrolment.provisioning.uri.expose());
+        let code: Code = phone.code_at(SystemClock.now().unix_secs()).parse().expect("a code");
+        services.totp.verify(&context, &code).await.expect("a valid code");
+        drop((services, store));
+        (self, phone)
     }
 
     /// Stops the clock of the server and of commands, so that a delay after wrong codes outlasts a slow test.
@@ -207,4 +203,27 @@ impl Postern {
         names.sort();
         names
     }
+}
+
+/// Creates the account of [`ADA`] with an email code, and returns its session.
+async fn sign_up(services: &Services, store: &dyn Store) -> SessionContext {
+    let session = services.users.begin_session(Network::LOCAL).await.expect("a session");
+    let browser = Browser {
+        name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
+        ..Browser::default()
+    };
+    let mut context = SessionContext::new(session, Network::LOCAL, browser);
+    services.email_codes.send(&context, CodeForm::SignIn, ADA).await.expect("an email");
+    let until = SystemClock.now() + Duration::from_mins(1);
+    let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");
+    store.finish(job.id).await.expect("a store");
+    let email = services.emails.open_job(&job).await.expect("an email").expect("a rendered email");
+    let code = email.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
+    let SignInOutcome::SignedIn(signed_in) =
+        services.sign_in.verify_email_code(&context, &code).await.expect("sign-in succeeds")
+    else {
+        panic!("unexpected second-factor step")
+    };
+    context.session = signed_in.session;
+    context
 }

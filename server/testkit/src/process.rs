@@ -149,11 +149,16 @@ impl Process {
 
     /// Returns the metrics listener's address. Panics if metrics are disabled.
     pub fn metrics(&self) -> SocketAddr {
-        let line = self
-            .output_lines()
-            .iter()
-            .find(|line| line.contains("serving metrics"))
-            .expect("the metrics address is logged");
+        self.logged_address("serving metrics")
+    }
+
+    /// Returns the RADIUS listener's address. Panics if RADIUS is disabled.
+    pub fn radius(&self) -> SocketAddr {
+        self.logged_address("radius listening")
+    }
+
+    fn logged_address(&self, message: &str) -> SocketAddr {
+        let line = self.output_lines().iter().find(|line| line.contains(message)).expect("the address is logged");
         let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
         line["address"].as_str().expect("an address").parse().expect("an address")
     }

@@ -12,6 +12,7 @@ mod doctor;
 mod groups;
 mod organisation;
 mod progress;
+mod radius;
 mod setup_link;
 mod stored_apps;
 

@@ -9,6 +9,7 @@ mod groups;
 mod overview;
 mod people;
 mod person;
+mod radius;
 mod roles;
 mod synced_people;
 mod tokens;
