@@ -1,6 +1,7 @@
 // Scenarios for the pages of an account, in every state reachable without a long wait.
 import { hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
+import { t } from "../pages/i18n.ts";
 import { ADA } from "../pages/visitor.ts";
 import type { Scenario } from "./scenarios.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
@@ -43,6 +44,24 @@ export const accountScenarios: Record<string, Scenario> = {
   async "button in an email, in another browser"(visitor, checkpoint) {
     await visitor.at("/enter-code?form=sign-in").open();
     await checkpoint("enter-code");
+  },
+
+  async "application that uses RADIUS"(visitor, checkpoint, portal) {
+    const { account, page } = visitor;
+    const tile = page.getByRole("link", { name: "Office VPN" });
+    portal.apps("add", "Office VPN", "--radius-client", "192.0.2.7");
+    await visitor.signInByEmail();
+    await account.open();
+    await checkpoint("account-radius-needs-app");
+    await tile.click();
+    await page.getByRole("link", { name: t("Add an authenticator app") }).waitFor();
+    await checkpoint("connect-needs-app");
+    await visitor.enrolTotp();
+    await account.open();
+    await checkpoint("account-radius");
+    await tile.click();
+    await page.getByRole("heading", { name: "Office VPN" }).waitFor();
+    await checkpoint("connect");
   },
 
   async "invalidated sign-in code"(visitor, checkpoint) {

@@ -97,3 +97,21 @@ test("replace a client secret without a failed sign-in", async ({ adminConsole: 
   expect(await signInWith(secret)).toBe(200);
   expect(await signInWith(client_secret)).toBe(401);
 });
+
+test("add an SSH server that uses RADIUS", async ({ adminConsole: admin }) => {
+  await admin.task(async () => {
+    await admin.click(admin.section("Applications"));
+    await admin.click(admin.link("Add application"));
+    await admin.click(admin.link("RADIUS"));
+    await admin.main.getByLabel("Name").fill("Bastion");
+    await admin.main.getByLabel("Source addresses").fill("192.0.2.7");
+    await admin.main.getByRole("checkbox", { name: /^Everyone/ }).check();
+    await admin.click(admin.main.getByRole("button", { name: "Add application" }));
+  });
+  const secret = await admin.secret.innerText();
+  await expect(admin.page.locator("#pam-line")).toHaveText(`${new URL(admin.company.portal.origin).hostname}:1812 ${secret} 5`);
+
+  await admin.link("Done").click();
+  await expect(admin.main).toContainText("cannot require a passkey");
+  await expect(admin.main).not.toContainText(secret);
+});

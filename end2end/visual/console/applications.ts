@@ -1,7 +1,21 @@
 import { expect } from "@playwright/test";
+import type { TotpApp } from "../../fixtures/authenticator.ts";
+import type { Clock } from "../../fixtures/clock.ts";
+import { RadiusClient } from "../../fixtures/radius.ts";
+import { BRUNO } from "../company.ts";
 import type { ConsoleScenario } from "../console.ts";
 
 const CALLBACK = "https://forge.example.org/oauth2/callback";
+
+/** Sends 52 wrong codes. A right one after every four resets the back-off. */
+async function lockOut(client: RadiusClient, userName: string, app: TotpApp, clock: Clock) {
+  const wrong = app.wrong();
+  for (let round = 1; round <= 13; round++) {
+    clock.advance(app.setting.period);
+    expect(await client.logIn(userName, app.ahead(round * app.setting.period))).toBe(true);
+    for (let tries = 0; tries < 4; tries++) await client.logIn(userName, wrong);
+  }
+}
 
 export const applicationsScenarios: Record<string, ConsoleScenario> = {
   async "applications behind the proxy"(admin, checkpoint) {
@@ -43,6 +57,50 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
     await admin.submit("applications/add-proxy", { name: "Notes", hosts: "notes.example.com", group: ["staff"] });
     await expect(page.locator('[name="hosts"]')).toHaveAttribute("aria-invalid", "true");
     await checkpoint("console-application-new-proxy-refused");
+  },
+
+  async "applications with RADIUS"(admin, checkpoint) {
+    await admin.fill();
+    await admin.go("/applications/new/radius");
+    await checkpoint("console-application-new-radius");
+    await admin.submit("applications/add-radius", { name: "Bastion", radius_clients: "bastion.example.org", group: ["staff"] });
+    await checkpoint("console-application-new-radius-refused");
+    await admin.submit("applications/add-radius", { radius_clients: "192.0.2.7\n2001:db8::/64", allow_missing_message_authenticator: ["yes"] });
+    await expect(admin.secret).toBeVisible();
+    await checkpoint("console-application-radius-credentials");
+    await admin.follow("/applications/application");
+    await checkpoint("console-application-radius");
+    for (const tab of ["people", "connection", "settings"]) {
+      await admin.go(`/applications/application?id=Bastion&tab=${tab}`);
+      await checkpoint(`console-application-radius-${tab}`);
+    }
+  },
+
+  async "applications with a RADIUS lockout"(admin, checkpoint) {
+    const { company } = admin;
+    const client = await RadiusClient.register(company.portal, "Bastion");
+    const bruno = await company.join(BRUNO);
+    const app = await bruno.addApp();
+    await bruno.saveCodes();
+    await client.logIn("nobody", app.now());
+    await lockOut(client, "bruno", app, company.portal.clock);
+    await admin.go("/applications");
+    await checkpoint("console-applications-radius");
+    await admin.go("/applications/application?id=Bastion");
+    await checkpoint("console-application-radius-refusals");
+    await admin.go("/audit");
+    await checkpoint("console-audit-radius");
+    await admin.go("/people?search=bruno");
+    await admin.follow("/people/person");
+    await checkpoint("console-person-radius-locked");
+
+    await bruno.account.open();
+    await checkpoint("account-radius-locked", bruno.page);
+    await bruno.page.getByRole("link", { name: "Bastion" }).click();
+    await bruno.button("Unlock").waitFor();
+    await checkpoint("connect-locked", bruno.page);
+    await bruno.at("/account/activity").open();
+    await checkpoint("account-activity-radius", bruno.page);
   },
 
   async "applications with OpenID Connect"(admin, checkpoint) {
