@@ -142,10 +142,10 @@ pub const BENCHMARKS: &[Benchmark] = &[
 ];
 
 /// Failed attempts allowed before backoff starts.
-const FREE_ATTEMPTS: usize = 5;
+pub const FREE_ATTEMPTS: usize = 5;
 
 /// A wrong code. It is correct for about one in 300,000 secrets, which does not affect the results.
-const WRONG_DIGITS: &str = "000000";
+pub const WRONG_DIGITS: &str = "000000";
 
 /// Low enough to stay within the per-network rate limits on creating sessions and vaults.
 const SESSIONS_PER_NETWORK: usize = 10;

@@ -14,6 +14,7 @@ mod lists;
 mod load;
 mod oidc;
 mod portal;
+mod radius;
 mod scale;
 mod sign_in;
 mod vault;
@@ -67,6 +68,12 @@ async fn measure(is_selected: impl Fn(&str) -> bool) {
     {
         let portal = Portal::start(StoreKind::Redis, 1, None).await;
         compare(&title, &portal, &WRONG_CODE, &vault, async |requests| vault::prepare(&vault, requests).await).await;
+    }
+    if is_selected("RADIUS") {
+        print_headings("Verification | CPU time | Over HTTP | Ratio | Store round trips | Over HTTP");
+        for store in STORES {
+            radius::measure(store).await;
+        }
     }
     if is_selected("growth with history") {
         print_headings("Request | New account | Old account | Ratio");

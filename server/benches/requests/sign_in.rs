@@ -26,7 +26,7 @@ const EMAILS_PER_ROUND: u32 = 1_000;
 const PENDING_EMAILS: usize = 64;
 pub const SMTP_ROUND_TRIP: Duration = Duration::from_millis(20);
 pub const FORM: &str = "application/x-www-form-urlencoded";
-const JSON: &str = "application/json";
+pub const JSON: &str = "application/json";
 
 /// Returns the median of several rounds, each with new accounts. One request of the result is a whole sign-in.
 pub async fn measure(portal: &Portal) -> Measurement {
@@ -113,6 +113,14 @@ impl User {
         }
     }
 
+    pub fn address(&self) -> &str {
+        &self.address
+    }
+
+    pub fn phone(&self) -> &Phone {
+        self.phone.as_ref().expect("an enrolment")
+    }
+
     pub async fn sign_up(&mut self, connection: &mut Connection) {
         self.verify_email(connection).await;
         let enrolment = self.send(connection, "/api/v1/totp", Some((JSON, "{}".to_owned()))).await;
@@ -130,7 +138,7 @@ impl User {
         self.cookies.remove("postern");
         let page = self.verify_email(connection).await;
         // The code of the current time step may have been used for the enrolment.
-        let code = self.phone.as_ref().expect("an enrolment").code_at(SystemClock.now().unix_secs() + 30);
+        let code = self.phone().code_at(SystemClock.now().unix_secs() + 30);
         let page = self.submit(connection, &page, "/forms/sign-in/totp", &format!("code={code}")).await;
         assert!(page.contains("/forms/sign-out"), "{page}");
     }
