@@ -16,7 +16,9 @@ CARGO := RUSTC_WORKSPACE_WRAPPER=clippy-driver CLIPPY_ARGS=-Dwarnings cargo
 RUNNER := $(shell cargo nextest --version >/dev/null 2>&1 && echo nextest run || echo test)
 CARGO_TEST := $(CARGO) $(RUNNER) --locked --workspace --no-fail-fast
 DEBUG_BINARY := POSTERN_BIN='$(TARGET)/debug/postern'
-SKIP_SAMBA := $(if $(filter 0,$(shell id -u)),,-- --skip active_directory::)
+# Samba needs root. OpenVPN also needs a tunnel device, which most containers lack.
+IS_ROOT := $(filter 0,$(shell id -u))
+SKIPPED := $(strip $(if $(IS_ROOT),,active_directory) $(if $(and $(IS_ROOT),$(wildcard /dev/net/tun)),,openvpn))
 QR_LIBRARY := index.js decode.js LICENSE-MIT
 NOBLE_HASHES := argon2.js blake2.js _blake.js hmac.js _md.js pbkdf2.js scrypt.js sha2.js _u64.js utils.js LICENSE
 NOBLE_CIPHERS := _arx.js chacha.js _poly1305.js utils.js LICENSE
@@ -63,7 +65,7 @@ test-slow: setup-test-slow book build ## Tests proxies, failovers, crashes, othe
 	$(call step,documentation,RUSTDOCFLAGS=-Dwarnings cargo doc --locked --workspace --no-deps)
 	$(call step,build system tests and benchmarks,$(CARGO) build --locked --workspace --test system --bench requests)
 	$(call step,slow Rust tests,$(CARGO_TEST) --tests -- ::slow_)
-	$(call step,system tests$(if $(SKIP_SAMBA), except those with Samba: it needs root),$(CARGO_TEST) --test system $(SKIP_SAMBA))
+	$(call step,system tests$(if $(SKIPPED), except those that need root or /dev/net/tun: $(SKIPPED)),$(CARGO_TEST) --test system -- $(SKIPPED:%=--skip %::))
 	$(call step,API fuzzing,$(DEBUG_BINARY) end2end/fuzz/run --seed 1 --max-examples 8)
 	$(call step,slow browser tests,cd end2end; $(DEBUG_BINARY) npm run --silent test:slow)
 

@@ -6,6 +6,7 @@ mod directory;
 mod directory_commands;
 mod flood;
 mod interop;
+mod radius;
 mod resharding;
 mod sentinel;
 mod vault_cluster;
