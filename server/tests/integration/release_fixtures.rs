@@ -21,6 +21,7 @@ use serde_json::{Value, json};
 use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;
 use testkit::process::{MASTER_KEY, Process};
+use testkit::radius::{RadiusClient, Verdict};
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
@@ -54,6 +55,9 @@ struct Manifest {
     master_key: String,
     application: Application,
     jwks: Value,
+    /// The shared secret of a RADIUS client on 127.0.0.1. Version 0.1.0 has none.
+    #[serde(default)]
+    radius_secret: Option<String>,
     accounts: Vec<Account>,
     #[serde(default, skip_serializing)]
     organisation: Option<Organisation>,
@@ -132,6 +136,7 @@ impl Portal {
             ("POSTERN_SMTP_URL", &mail.url()),
             ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
             ("POSTERN_LIMITS_EMAILS_PER_NETWORK", "1000"),
+            ("POSTERN_RADIUS_ADDRESS", "127.0.0.1:0"),
         ]);
         process.set_clock(now);
         Self { process, mail, redis: None }
@@ -298,6 +303,7 @@ async fn generate(folder: &Path) {
     portal.run(&["tokens", "import", "tokens.csv"]);
     let added = portal.run(&["apps", "add", "Wiki", "--redirect-uri", REDIRECT_URI, "--level", "1", "--json"]);
     let application = serde_json::from_slice(&added).expect("credentials");
+    let radius_secret = Some(text(&portal.run_json(&["apps", "add", "SSH", "--radius-client", "127.0.0.1"])["secret"]));
     let mut accounts = Vec::new();
     for kind in ["email-code", "totp", "hotp", "totp-token", "hotp-token", "security-key", "passkey", "recovery-code"] {
         let address = format!("{kind}@example.org");
@@ -314,7 +320,8 @@ async fn generate(folder: &Path) {
         let file = File::open(portal.process.data_dir().join(name)).expect("a file");
         save(GzEncoder::new(file, Compression::best()), &folder.join(format!("{name}.gz")));
     }
-    let manifest = Manifest { master_key: MASTER_KEY.to_owned(), application, jwks, accounts, organisation: None };
+    let manifest =
+        Manifest { master_key: MASTER_KEY.to_owned(), application, jwks, radius_secret, accounts, organisation: None };
     let manifest = serde_json::to_string_pretty(&manifest).expect("JSON") + "\n";
     save(manifest.as_bytes(), &folder.join(MANIFEST_FILE));
 }
@@ -357,7 +364,7 @@ async fn verify_backup(folder: &Path, store: StoreKind) {
 
 /// Starts a portal, and compares it with the manifest in `folder`.
 async fn verify(mut portal: Portal, folder: &Path, source: Source) {
-    let Manifest { application, jwks, accounts, organisation, .. } = Manifest::read(folder);
+    let Manifest { application, jwks, radius_secret, accounts, organisation, .. } = Manifest::read(folder);
     let is_restored = source == Source::Backup;
     // TOTP codes from around the time of a restore are rejected.
     let now = UPGRADED_AT + 5 * 60;
@@ -379,7 +386,20 @@ async fn verify(mut portal: Portal, folder: &Path, source: Source) {
     if let Some(organisation) = organisation {
         organisation.verify(&portal, source, now).await;
     }
+    if let Some(secret) = radius_secret {
+        verify_radius(&portal, &secret, &accounts, now + 30).await;
+    }
     portal.run(&["audit", "verify"]);
+}
+
+async fn verify_radius(portal: &Portal, secret: &str, accounts: &[Account], now: u64) {
+    portal.process.set_clock(now);
+    let client = RadiusClient::connect(portal.process.radius(), secret).await;
+    for Account { address, factor, .. } in accounts {
+        if let Factor::Totp { uri } = factor {
+            assert_eq!(client.log_in(address, &Phone::scan(uri).code_at(now)).await, Verdict::Accept, "{address}");
+        }
+    }
 }
 
 fn releases() -> PathBuf {
