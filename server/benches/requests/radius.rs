@@ -14,7 +14,7 @@ use crate::ROUNDS;
 use crate::benchmarks::{Benchmark, FREE_ATTEMPTS, WRONG_DIGITS};
 use crate::load::{Connection, Measurement};
 use crate::portal::{Portal, Setup, StoreKind};
-use crate::sign_in::{JSON, User};
+use crate::sign_in::{self, JSON, User};
 
 /// Enough to keep the server busy while each Access-Reject is delayed, and few enough for its receive buffer.
 const CLIENTS: usize = 128;
@@ -120,14 +120,9 @@ impl Bench {
     }
 
     async fn sign_up(&mut self, count: usize) -> Vec<User> {
-        let Portal { process, mail, .. } = &self.portal;
-        let mut connection = Connection::open(process.address).await;
-        let mut users = Vec::new();
-        for _ in 0..count {
-            self.accounts += 1;
-            users.push_mut(User::new(process, mail, self.accounts)).sign_up(&mut connection).await;
-        }
-        users
+        let first = self.accounts;
+        self.accounts += u32::try_from(count).expect("few");
+        sign_in::sign_up(&self.portal, first..self.accounts).await
     }
 
     async fn connect(&self, protocol: Protocol) -> Client {

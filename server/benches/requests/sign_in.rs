@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -32,9 +33,7 @@ pub const JSON: &str = "application/json";
 pub async fn measure(portal: &Portal) -> Measurement {
     let mut rounds = Vec::new();
     for round in (0..).take(1 + ROUNDS) {
-        let numbers = round * USERS_PER_ROUND..(round + 1) * USERS_PER_ROUND;
-        let users: Vec<_> = numbers.map(|number| User::new(&portal.process, &portal.mail, number)).collect();
-        let (users, _) = for_each(portal, users, Step::SignUp, CONNECTIONS).await;
+        let users = sign_up(portal, round * USERS_PER_ROUND..(round + 1) * USERS_PER_ROUND).await;
         rounds.push(for_each(portal, users, Step::SignIn, CONNECTIONS).await.1);
     }
     Measurement::median(&rounds[1..])
@@ -52,6 +51,12 @@ pub async fn measure_email_delivery(portal: &Portal) -> Measurement {
         rounds.push(for_each(portal, users, Step::ReceiveCode, PENDING_EMAILS).await.1);
     }
     Measurement::median(&rounds[1..])
+}
+
+/// Creates an account with an authenticator app for each number.
+pub async fn sign_up(portal: &Portal, numbers: Range<u32>) -> Vec<User> {
+    let users = numbers.map(|number| User::new(&portal.process, &portal.mail, number)).collect();
+    for_each(portal, users, Step::SignUp, CONNECTIONS).await.0
 }
 
 #[derive(Clone, Copy)]
