@@ -145,7 +145,10 @@ impl User {
         // The code of the current time step may have been used for the enrolment.
         let code = self.phone().code_at(SystemClock.now().unix_secs() + 30);
         let page = self.submit(connection, &page, "/forms/sign-in/totp", &format!("code={code}")).await;
-        assert!(page.contains("/forms/sign-out"), "{page}");
+        assert!(
+            page.contains("/forms/account/passkey"),
+            "a sign-in with codes ends with the offer of a passkey: {page}"
+        );
     }
 
     async fn receive_code(&mut self, connection: &mut Connection) {
