@@ -1,5 +1,6 @@
 //! Read-only admin operations: listing accounts and showing their details.
 
+use futures::stream::{self, BoxStream, StreamExt as _};
 use serde::{Deserialize, Serialize};
 use utoipa::IntoParams;
 
@@ -90,6 +91,21 @@ impl AdminService {
         let page = self.find_people(query, cursor, PAGE_SIZE).await?;
         let items = self.load_summaries(&page.ids).await?;
         Ok(AccountPage { items, next: page.next, total: page.total })
+    }
+
+    /// Streams all matching accounts in batches. Unlike paging, it searches the list of people only once.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::accounts`].
+    pub async fn all_accounts(
+        &self,
+        query: &AccountQuery,
+    ) -> Result<BoxStream<'_, Result<Vec<AccountSummary>, InternalError>>> {
+        self.require(ReadAccounts)?;
+        let ids = self.find_people(query, None, usize::MAX).await?.ids;
+        let batches = stream::iter(ids).chunks(PAGE_SIZE);
+        Ok(batches.then(move |ids| async move { self.load_summaries(&ids).await }).boxed())
     }
 
     /// Returns those of the accounts with these ids that exist.

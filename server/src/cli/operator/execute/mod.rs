@@ -3,14 +3,12 @@
 mod directory;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::pin::pin;
 
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::Services;
 use postern_app::admin::{
-    self, AccountPage, AccountQuery, AccountSummary, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery,
-    ExportFormat, GroupFields,
+    self, AccountQuery, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields,
 };
 use postern_app::api::ToProblem as _;
 use postern_app::applications::ApplicationFields;
@@ -160,9 +158,9 @@ async fn accounts(
         Command::List { search, group, status, sort } => {
             let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
             let query = AccountQuery { search, group, status, sort, level: None };
-            let mut pages = pin!(pages(|cursor| account_page(admin, &query, cursor)));
-            while let Some(page) = pages.try_next().await?
-                && replies.send(Reply::Accounts(page)).await.is_ok()
+            let mut batches = admin.all_accounts(&query).await?;
+            while let Some(batch) = batches.try_next().await?
+                && replies.send(Reply::Accounts(batch)).await.is_ok()
             {}
             Output::done()
         }
@@ -196,10 +194,9 @@ async fn accounts(
         }
         Command::Group(GroupCommand::List) => {
             let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
-            let query = AccountQuery::default();
-            let mut pages = pin!(pages(|cursor| account_page(admin, &query, cursor)));
-            while let Some(page) = pages.try_next().await? {
-                for account in page {
+            let mut batches = admin.all_accounts(&AccountQuery::default()).await?;
+            while let Some(batch) = batches.try_next().await? {
+                for account in batch {
                     for group in account.groups {
                         groups.entry(group).or_default().insert(account.address.address.clone());
                     }
@@ -340,15 +337,6 @@ async fn audit(admin: &AdminService, command: AuditCommand, replies: &Sender<Rep
 async fn gate(admin: &AdminService, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
     let verdict = admin.check_access(&account.name, &url).await?;
     Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
-}
-
-async fn account_page(
-    admin: &AdminService,
-    query: &AccountQuery,
-    cursor: Option<String>,
-) -> admin::Result<Paged<AccountSummary>> {
-    let AccountPage { items, next, .. } = admin.accounts(query, cursor).await?;
-    Ok(Paged { items, next })
 }
 
 /// Streams the pages of a list.
