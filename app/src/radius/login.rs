@@ -22,7 +22,7 @@ use super::tables;
 use crate::applications::{AccessVerdict, Principal, RADIUS_LEVEL, RefusedRequest, code_kinds};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent};
 use crate::email::AccountChange;
-use crate::users::{self, FoundAccount, UserEdit};
+use crate::users::{self, Effects, FoundAccount, UserEdit};
 
 /// How many logins of one account an instance accepts within [`LOGIN_PERIOD`].
 const MAX_LOGINS: usize = 10;
@@ -90,16 +90,19 @@ impl Radius {
     ) -> Result<(), InternalError> {
         let failure = self.audit_event(login, Action::SignInFailed, Actor::ANONYMOUS).about(id, &user);
         self.audit.count_failure(failure);
+        let key = users::tables::user(id);
         let mut tx = self.backend.begin();
-        tx.expect(&users::tables::user(id), Expect::Revision(revision));
-        let mut current = Some(self.users.edit_of(id, user, tx.now));
-        while let Some(mut edit) = current {
-            self.add_failure(login, &mut edit, refusal)?;
-            edit.save_without_use(&mut tx)?;
+        tx.expect(&key, Expect::Revision(revision));
+        let mut current = Some(user);
+        while let Some(mut user) = current {
+            let effects = self.add_failure(login, id, &mut user, refusal)?;
+            // A stranger can cause this, so it is no use of the account. Nothing that is derived from it changes.
+            tx.put(&key, &user, None)?;
+            effects.stage(&mut tx)?;
             if tx.commit().await? {
                 break;
             }
-            current = self.users.edit(&mut tx, id).await?;
+            current = tx.get(&key).await?.filter(|user| user.account.is_some());
         }
         Ok(())
     }
@@ -107,21 +110,22 @@ impl Radius {
     fn add_failure(
         &self,
         login: &Login<'_>,
-        edit: &mut UserEdit<'_>,
+        id: UserId,
+        user: &mut User,
         refusal: RadiusRefusal,
-    ) -> Result<(), InternalError> {
-        let UserEdit { id, user, effects, .. } = edit;
-        let Some(account) = &mut user.account else { return Ok(()) };
+    ) -> Result<Effects<'_>, InternalError> {
+        let mut effects = self.users.effects(id, login.now);
+        let Some(account) = &mut user.account else { return Ok(effects) };
         account.radius_failures.prune(login.now);
         let is_lockout = account.radius_failures.count(&login.application.id, login.now);
         effects.log_event(&refusal_event(login, refusal))?;
         if is_lockout {
             effects.log_event(&activity_event(login, EventKind::ApplicationLocked))?;
-            effects.audit.push(self.audit_event(login, Action::ApplicationLocked, Actor::ANONYMOUS).about(*id, user));
+            effects.audit.push(self.audit_event(login, Action::ApplicationLocked, Actor::ANONYMOUS).about(id, user));
             let change = AccountChange::ApplicationLocked(login.application.name.clone());
             effects.notify_of_stranger(user, login.network, &change)?;
         }
-        Ok(())
+        Ok(effects)
     }
 
     /// Tells the owner why no code was compared. No back-off limits such refusals, so repetitions are left out.
@@ -136,16 +140,13 @@ impl Radius {
         let user = account.map(|account| tracing::field::display(account.id));
         let result = rejection.name();
         tracing::info!(target: "postern::radius", application = application.name, user, result, %client, %network);
-        // People also type their passwords as a name.
-        let is_well_formed = user_name.parse::<UserName>().is_ok() || user_name.parse::<EmailAddress>().is_ok();
-        let is_name = is_well_formed && !user_name.contains(char::is_uppercase);
         let refusal = RefusedRequest {
             at: now,
             account: account.and_then(|found| Some(found.user.account.as_ref()?.user_name.to_string())),
             error: result.to_owned(),
             description: rejection.description().to_owned(),
             level: None,
-            value: (account.is_none() && is_name).then(|| user_name.to_owned()),
+            value: (account.is_none() && looks_like_name(user_name)).then(|| user_name.to_owned()),
         };
         self.monitor.record_refusal(&application.id, refusal, client.into()).await;
     }
@@ -153,6 +154,12 @@ impl Radius {
     fn audit_event(&self, login: &Login<'_>, action: Action, actor: Actor) -> AuditEvent {
         self.audit.event(action, actor, Some(login.network)).application(login.application.audited())
     }
+}
+
+/// Returns whether a text may be shown to operators. People also type their passwords as a name.
+fn looks_like_name(text: &str) -> bool {
+    let is_well_formed = text.parse::<UserName>().is_ok() || text.parse::<EmailAddress>().is_ok();
+    is_well_formed && !text.contains(char::is_uppercase)
 }
 
 fn activity_event(login: &Login<'_>, kind: EventKind) -> Event {

@@ -3,12 +3,11 @@
 use super::effects::Effects;
 use super::records::PersonRow;
 use super::state::add_address_to_history;
-use super::tables;
 use super::unique::UniqueKeys;
 use crate::audit::Action;
 use crate::email::AccountChange;
 use postern_core::assurance;
-use postern_core::engine::{InternalError, Result, Transaction};
+use postern_core::engine::Result;
 use postern_core::factor::email_code;
 use postern_core::model::{
     Account, ChangeNumber, FactorId, Refusal, SessionContext, SessionHandle, Timestamp, User, UserId,
@@ -74,13 +73,6 @@ impl Derived {
 }
 
 impl UserEdit<'_> {
-    /// Adds an account to the transaction without marking it as used, for a change that a stranger can cause. Nothing
-    /// that is [derived](Derived) may have changed.
-    pub fn save_without_use(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
-        tx.put(&tables::user(self.id), &self.user, None)?;
-        self.effects.stage(tx)
-    }
-
     /// Counts the audited actions against the session's rate limit.
     pub(super) fn count_actions(&mut self) -> Result<(), Refusal> {
         let origin = self.session.and_then(|(handle, _)| self.user.session_origin_mut(handle));

@@ -190,7 +190,7 @@ impl<'a> Effects<'a> {
     }
 
     /// Adds the effects to a transaction.
-    pub(super) fn stage(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
+    pub fn stage(self, tx: &mut Transaction<'_>) -> Result<(), InternalError> {
         for counter in self.resets {
             tx.reset_attempts(counter);
         }

@@ -44,6 +44,7 @@ pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub(crate) use devices::SignInDevice;
 pub(crate) use edit::UserEdit;
+pub(crate) use effects::Effects;
 pub use factors::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
 pub(crate) use last_email::stage_queued_email;
 pub(crate) use people::{AccountFilter, PeoplePage};

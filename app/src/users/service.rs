@@ -110,7 +110,7 @@ impl Users {
         UserEdit { id, user, effects: self.effects(id, now), session: None, before, restored_since: None }
     }
 
-    pub(super) fn effects(&self, id: UserId, now: Timestamp) -> Effects<'_> {
+    pub(crate) fn effects(&self, id: UserId, now: Timestamp) -> Effects<'_> {
         Effects::new(&self.recorders, id, now)
     }
 
