@@ -15,16 +15,16 @@ const SOFTWARE_KEYS = {
 /** The driver and the options of each browser. */
 const BROWSERS = {
   firefox: (scripts: boolean) => ({
-    driver: [process.env.GECKODRIVER ?? toolPath("geckodriver"), "--port"],
+    driver: [process.env.GECKODRIVER ?? toolPath("geckodriver"), "--allow-system-access"],
     options: {
       "moz:firefoxOptions": {
-        args: ["-headless", "-remote-allow-system-access"],
+        args: ["-headless"],
         prefs: { "javascript.enabled": scripts, ...SOFTWARE_KEYS },
       },
     },
   }),
   webkit: (scripts: boolean) => ({
-    driver: [process.env.WEBKIT_DRIVER ?? "WebKitWebDriver", "--port"],
+    driver: [process.env.WEBKIT_DRIVER ?? "WebKitWebDriver"],
     options: {
       "webkitgtk:browserOptions": { args: ["--automation", ...(scripts ? [] : ["--enable-javascript=false"])] },
     },
@@ -40,9 +40,9 @@ export class Browser {
   private constructor(private readonly driver: ChildProcess, private readonly session: string) {}
 
   static async start(kind: Kind, { scripts = true } = {}): Promise<Browser> {
-    const { driver: [program = "", flag = ""], options } = BROWSERS[kind](scripts);
+    const { driver: [program = "", ...args], options } = BROWSERS[kind](scripts);
     const port = await freePort();
-    const driver = spawn(program, kind === "webkit" ? [`${flag}=${port}`] : [flag, `${port}`], { stdio: "ignore" });
+    const driver = spawn(program, [...args, `--port=${port}`], { stdio: "ignore" });
     const failed = once(driver, "error").then(([error]) => Promise.reject(error));
     const base = `http://127.0.0.1:${port}`;
     await Promise.race([poll(() => fetch(`${base}/status`)), failed]);
