@@ -37,7 +37,11 @@ const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 const TIMEOUT_MS = 20_000;
 
 export class Browser {
-  private constructor(private readonly driver: ChildProcess, private readonly session: string) {}
+  private constructor(
+    private readonly driver: ChildProcess,
+    private readonly session: string,
+    private readonly scripts: boolean,
+  ) {}
 
   static async start(kind: Kind, { scripts = true } = {}): Promise<Browser> {
     const { driver: [program = "", ...args], options } = BROWSERS[kind](scripts);
@@ -48,7 +52,7 @@ export class Browser {
     await Promise.race([poll(() => fetch(`${base}/status`)), failed]);
     const capabilities = { alwaysMatch: { acceptInsecureCerts: true, ...options } };
     const { sessionId } = await call<{ sessionId: string }>("POST", `${base}/session`, { capabilities });
-    const browser = new Browser(driver, `${base}/session/${sessionId}`);
+    const browser = new Browser(driver, `${base}/session/${sessionId}`, scripts);
     await browser.post("timeouts", { pageLoad: TIMEOUT_MS, script: TIMEOUT_MS });
     return browser;
   }
@@ -125,7 +129,17 @@ export class Browser {
   }
 
   private async click(xpath: string) {
-    await poll(async () => this.post(`element/${await this.find(xpath)}/click`, {}));
+    await poll(async () => {
+      const element = await this.find(xpath);
+      if (this.scripts) await this.requireLoaded();
+      await this.post(`element/${element}/click`, {});
+    });
+  }
+
+  /** Modules reveal parts of a page as it loads, which can move an element away from a click. */
+  private async requireLoaded() {
+    const state = await this.post<string>("execute/sync", { script: "return document.readyState", args: [] });
+    if (state !== "complete") throw new Error(`the page is ${state}`);
   }
 
   /** Waits for an element, even if its page is still loading. */
