@@ -148,15 +148,7 @@ async fn add_openid(
         public: Some(kind.text() == PUBLIC),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    // Nothing may fail after the change, because the secret cannot be shown later.
-    let mut frame = Frame::load(&admin, OPENID).await?;
-    let settings = admin.connection_settings().await?;
-    let credentials = admin.register_application(&fields).await?;
-    if credentials.client_secret.is_none() {
-        return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
-    }
-    frame.totals.applications += 1;
-    Ok(show_credentials(frame, name, credentials, &settings))
+    register_and_show_secret(&admin, OPENID, name, &fields).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-radius", protocol = HtmlForm)]
@@ -176,10 +168,23 @@ async fn add_radius(
         require_message_authenticator: Some(!allow_missing_message_authenticator.is_checked()),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
+    register_and_show_secret(&admin, RADIUS, name, &fields).await
+}
+
+/// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
+async fn register_and_show_secret(
+    admin: &AdminService,
+    page: Page,
+    name: String,
+    fields: &ApplicationFields,
+) -> UiResult {
     // Nothing may fail after the change, because the secret cannot be shown later.
-    let mut frame = Frame::load(&admin, RADIUS).await?;
+    let mut frame = Frame::load(admin, page).await?;
     let settings = admin.connection_settings().await?;
-    let credentials = admin.register_application(&fields).await?;
+    let credentials = admin.register_application(fields).await?;
+    if fields.public == Some(true) {
+        return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
+    }
     frame.totals.applications += 1;
     Ok(show_credentials(frame, name, credentials, &settings))
 }
