@@ -18,7 +18,9 @@ fn decode_qr(url: &str) -> String {
     let png = BASE64.decode(url.strip_prefix("data:image/png;base64,").expect("a PNG").as_bytes()).expect("base64");
     let file = tempfile::Builder::new().suffix(".png").tempfile().expect("a file");
     std::fs::write(file.path(), png).expect("it is written");
-    let output = Command::new("zbarimg").args(["--quiet", "--raw"]).arg(file.path()).output();
+    // With its other decoders, zbarimg also finds a linear barcode in a few QR codes.
+    let only_qr_codes = ["-Sdisable", "-Sqrcode.enable"];
+    let output = Command::new("zbarimg").args(["--quiet", "--raw"]).args(only_qr_codes).arg(file.path()).output();
     let output = output.expect("zbarimg must be installed to run these tests (Debian: apt-get install zbar-tools)");
     String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
 }

@@ -70,7 +70,7 @@ class Phone:
         with tempfile.NamedTemporaryFile(suffix=".png") as picture:
             picture.write(b64decode(enrolment["imageUrl"].removeprefix("data:image/png;base64,")))
             picture.flush()
-            camera = ["zbarimg", "--quiet", "--raw", picture.name]
+            camera = ["zbarimg", "--quiet", "--raw", "-Sdisable", "-Sqrcode.enable", picture.name]
             scanned = subprocess.check_output(camera, stderr=subprocess.DEVNULL, text=True).strip()
         assert scanned == enrolment["otpAuthUrl"], scanned
         self.fields = {name: values[0] for name, values in parse_qs(urlsplit(scanned).query).items()}
