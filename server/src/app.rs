@@ -294,7 +294,7 @@ impl App {
             let services = Arc::clone(&services);
             async move { services.radius.respond(source, &datagram).await }
         };
-        self.tasks.add_graceful(|shutdown| radius::serve(socket, respond, shutdown));
+        self.tasks.add_graceful(|shutdown| radius::serve(socket, radius::REJECT_DELAY, respond, shutdown));
         Ok(())
     }
 

@@ -19,19 +19,21 @@ use socket::Endpoints;
 pub(crate) use socket::Socket;
 
 /// The minimum time from a request to its Access-Reject, so that all reasons take equally long.
-const REJECT_DELAY: Duration = Duration::from_millis(100);
+pub(crate) const REJECT_DELAY: Duration = Duration::from_millis(100);
 /// The delay after receiving fails, for example because the kernel has no memory left.
 const RECEIVE_BACKOFF: Duration = Duration::from_millis(100);
 
 /// Serves until `shutdown`, then waits for requests in flight. `respond` gets the source and the bytes of a datagram.
 pub(crate) async fn serve<F>(
     socket: Socket,
+    reject_delay: Duration,
     respond: impl Fn(SocketAddr, Vec<u8>) -> F,
     shutdown: impl Future<Output = ()>,
 ) where
     F: Future<Output = Option<Response>> + Send + 'static,
 {
-    let listener = Arc::new(Listener { socket, admission: Admission::new(), send_error_log: RateLimit::default() });
+    let admission = Admission::new();
+    let listener = Arc::new(Listener { socket, reject_delay, admission, send_error_log: RateLimit::default() });
     tokio::select! {
         () = listener.run(respond) => {}
         () = shutdown => {}
@@ -41,6 +43,7 @@ pub(crate) async fn serve<F>(
 
 struct Listener {
     socket: Socket,
+    reject_delay: Duration,
     admission: Arc<Admission>,
     send_error_log: RateLimit,
 }
@@ -91,7 +94,7 @@ impl Listener {
     ) {
         let Some(response) = response.await else { return };
         if response.is_reject {
-            sleep_until(arrived_at + REJECT_DELAY).await;
+            sleep_until(arrived_at + self.reject_delay).await;
         }
         if let Err(error) = self.socket.send(&response.datagram, endpoints).await
             && let Some(suppressed) = self.send_error_log.permit()

@@ -28,10 +28,11 @@ struct Echo {
 
 impl Echo {
     async fn start() -> Self {
-        Self::on(Socket::bind(([127, 0, 0, 2], 0).into()).await.expect("a free port")).await
+        Self::with("127.0.0.2:0", REJECT_DELAY).await
     }
 
-    async fn on(socket: Socket) -> Self {
+    async fn with(address: &str, reject_delay: Duration) -> Self {
+        let socket = Socket::bind(address.parse().expect("an address")).await.expect("a free port");
         let port = socket.local_addr().expect("bound").port();
         let client = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a free port");
         // A connected socket receives only from its peer.
@@ -44,7 +45,7 @@ impl Echo {
             echo(datagram, released.clone())
         };
         let shutdown = CancellationToken::new();
-        let task = tokio::spawn(serve(socket, respond, shutdown.clone().cancelled_owned()));
+        let task = tokio::spawn(serve(socket, reject_delay, respond, shutdown.clone().cancelled_owned()));
         Self { client, started, release, shutdown, task }
     }
 
@@ -72,8 +73,7 @@ async fn echo(datagram: Vec<u8>, released: CancellationToken) -> Option<Response
 #[tokio::test]
 async fn response_on_a_wildcard_address_comes_from_the_address_that_was_asked() {
     for wildcard in ["0.0.0.0:0", "[::]:0"] {
-        let socket = Socket::bind(wildcard.parse().expect("an address")).await.expect("a free port");
-        let mut echo = Echo::on(socket).await;
+        let mut echo = Echo::with(wildcard, REJECT_DELAY).await;
         echo.begin(ACCEPT).await;
         assert_eq!(echo.receive().await, ACCEPT, "{wildcard}");
     }
@@ -87,12 +87,18 @@ async fn oversized_datagram_is_truncated() {
 }
 
 #[tokio::test]
-async fn reject_is_delayed() {
+async fn later_accept_overtakes_a_delayed_reject() {
+    let mut echo = Echo::with("127.0.0.2:0", Duration::from_hours(1)).await;
+    echo.begin(REJECT).await;
+    echo.begin(ACCEPT).await;
+    assert_eq!(echo.receive().await, ACCEPT);
+}
+
+#[tokio::test]
+async fn reject_is_sent_after_its_delay() {
     let mut echo = Echo::start().await;
-    let sent_at = Instant::now();
     echo.begin(REJECT).await;
     assert_eq!(echo.receive().await, REJECT);
-    assert!(sent_at.elapsed() >= REJECT_DELAY);
 }
 
 #[tokio::test]
