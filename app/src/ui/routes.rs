@@ -74,8 +74,8 @@ struct Endpoint<H> {
     policy: SessionPolicy,
     /// If set, the endpoint needs an account. Others are sent to sign in, and then to this page.
     after_sign_in: Option<Page>,
-    /// Whether an account that still has to enrol a required factor may use the endpoint despite `after_sign_in`.
-    is_for_enrolment: bool,
+    /// Whether an account that still has to enrol a required factor is sent to do that.
+    needs_enrolment: bool,
     /// Each function provides one value as Leptos context.
     providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     handler: H,
@@ -148,7 +148,7 @@ impl Routes {
             path: path.to_string(),
             policy,
             after_sign_in: None,
-            is_for_enrolment: false,
+            needs_enrolment: false,
             providers: Vec::new(),
             handler,
         });
@@ -223,7 +223,7 @@ impl Routes {
             path,
             policy,
             after_sign_in: None,
-            is_for_enrolment: false,
+            needs_enrolment: false,
             providers: Vec::new(),
             handler,
         });
@@ -260,8 +260,17 @@ impl Routes {
     /// Others are sent to sign in, and then to `page`.
     pub fn restrict(mut self, availability: Availability, page: Page) -> Self {
         if availability != Availability::Everyone {
-            self.pages.iter_mut().for_each(|it| (it.policy, it.after_sign_in) = (SessionPolicy::Start, Some(page)));
-            self.forms.iter_mut().for_each(|it| (it.policy, it.after_sign_in) = (SessionPolicy::Required, Some(page)));
+            self.pages.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Start, page));
+            self.forms.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Required, page));
+        }
+        self
+    }
+
+    /// Closes the pages that were added so far to an account that still has to enrol a required factor, and sends it to
+    /// do that.
+    pub fn after_enrolment(mut self) -> Self {
+        for page in &mut self.pages {
+            page.needs_enrolment = true;
         }
         self
     }
@@ -270,10 +279,10 @@ impl Routes {
     /// enrol a required factor.
     pub fn for_enrolment(mut self) -> Self {
         for page in &mut self.pages {
-            page.is_for_enrolment = true;
+            page.needs_enrolment = false;
         }
         for form in &mut self.forms {
-            form.is_for_enrolment = true;
+            form.needs_enrolment = false;
         }
         self
     }
@@ -345,6 +354,12 @@ impl FromIterator<Self> for Routes {
 }
 
 impl<H> Endpoint<H> {
+    fn restrict(&mut self, policy: SessionPolicy, after_sign_in: Page) {
+        self.policy = policy;
+        self.after_sign_in = Some(after_sign_in);
+        self.needs_enrolment = true;
+    }
+
     /// Returns the session if the policy asks for one, or the page that says why there is none.
     async fn session(&self, site: &Site, request: &Parts) -> Result<Option<ActiveSession>, Reply> {
         let start = match self.policy {
@@ -362,8 +377,7 @@ impl<H> Endpoint<H> {
         })?;
         match (self.after_sign_in, &session.state) {
             (Some(page), None) => Err(sign_in_first(site, page, "")),
-            // Until it has enrolled a required factor, an account can use nothing else.
-            (Some(_), Some(state)) if state.must_enrol && !self.is_for_enrolment => Err(enrol_first()),
+            (_, Some(state)) if state.must_enrol && self.needs_enrolment => Err(enrol_first()),
             _ => Ok(Some(session)),
         }
     }

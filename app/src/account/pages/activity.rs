@@ -13,16 +13,13 @@ const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(Page::Activity, load_page)
+    Routes::new().account_page(Page::Activity, load_page).after_enrolment()
 }
 
 async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let events = accounts.activity.list(state.session.user, state.now).await?;
     let events = summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect();
     let page = view! { <ActivityPage events catalog=catalog() now=state.now /> };

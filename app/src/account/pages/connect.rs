@@ -16,6 +16,7 @@ const PAGE: Page = Page::Connect;
 pub fn routes(radius: Radius) -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
+        .after_enrolment()
         .form::<UnlockApplication>(PAGE, &[field!(UnlockApplication.id)])
         .with_summary(summarize)
         .provide(radius)
@@ -43,9 +44,6 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let Some(application) = find_application(&accounts, &state, &query("id").unwrap_or_default()).await? else {
         return Ok(Reply::redirect(Page::Account));
     };

@@ -17,7 +17,7 @@ use crate::ui::tools;
 const PAGE: Page = Page::Account;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).sign_in_steps().form::<DismissSuggestion>(PAGE, &[])
+    Routes::new().account_page(PAGE, load_page).after_enrolment().sign_in_steps().form::<DismissSuggestion>(PAGE, &[])
 }
 
 /// The view model of the page.
@@ -37,9 +37,6 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let site = &request.app;
     let flash = request.flash(PAGE).await?.unwrap_or_default();
     let codes_left = state.recovery_codes_left()?.map_or(0, |(left, _)| left);

@@ -18,7 +18,7 @@ use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 const PAGE: Page = Page::LostDevice;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).sign_in_steps()
+    Routes::new().account_page(PAGE, load_page).after_enrolment().sign_in_steps()
 }
 
 /// The view model of the page.
@@ -46,9 +46,6 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let kinds = assurance::kinds_with_strength(state.user(), FactorStrength::Code);
     if let Some(kind) = query("with").and_then(|chosen| kinds.into_iter().find(|kind| kind.as_str() == chosen)) {
         let form = RefusedForm::for_page(PAGE, Vec::new());

@@ -14,6 +14,7 @@ const PAGE: Page = Page::Profile;
 pub fn routes() -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
+        .after_enrolment()
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
         .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
@@ -45,9 +46,6 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let may = |action| !accounts.users.is_reserved_for_operators(action, state.user());
     let profile = Profile {
         address: state.account_address()?.to_string(),

@@ -24,6 +24,7 @@ const FORM_SCOPE: &str = "clients";
 pub fn routes() -> Routes {
     email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
         .page(PAGE, load_page)
+        .after_enrolment()
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
         .form::<Keep>(PAGE, &[field!(Keep.client)])
@@ -53,9 +54,6 @@ async fn load_page() -> UiResult {
     let (request, clients) = context::<Clients>()?;
     let codes = expect_context::<EmailCodes>();
     let state = request.state().await?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     if state.account().is_some() && !state.user().has_proved_address() {
         let form = RefusedForm::for_page(PAGE, Vec::new());
         let step_up = Refusal::StepUp { with: vec![email_code::KIND] };

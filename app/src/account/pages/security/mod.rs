@@ -24,7 +24,7 @@ use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
 const PAGE: Page = Page::Security;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).merge(methods::routes()).merge(devices::routes())
+    Routes::new().account_page(PAGE, load_page).after_enrolment().merge(methods::routes()).merge(devices::routes())
 }
 
 /// The view model of the page.
@@ -102,9 +102,6 @@ async fn load_page() -> UiResult {
     let (request, accounts) = context::<Accounts>()?;
     let state = request.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    if state.must_enrol {
-        return Ok(Reply::redirect(Page::AddFactor));
-    }
     let catalog = catalog();
     let codes = state.recovery_codes_left()?.zip(state.factor_by_kind(&recovery_codes::KIND));
     let security = Security {
