@@ -150,7 +150,8 @@ impl AdminService {
         Ok(ApplicationDetails { application: self.load_view(&catalog, application).await?, refusals })
     }
 
-    /// Returns whether an account can use an application, and the claims about it with all scopes.
+    /// Returns whether an account can use an application, and the claims about it with all scopes. There are none unless
+    /// the application uses OpenID Connect.
     ///
     /// # Errors
     /// Fails if the operator may not read accounts, or there is no such application or account.
@@ -160,7 +161,11 @@ impl AdminService {
         let application = catalog.find(application).ok_or(AdminRefusal::NoApplication)?;
         let found = self.find_account(account).await?;
         let verdict = self.principal(&found.user, &catalog)?.explain_application(application, self.backend.now());
-        Ok((verdict, Provider::preview_claims(found.id, &found.user, catalog.groups())?))
+        let claims = match application.connection {
+            Connection::OpenId(_) => Provider::preview_claims(found.id, &found.user, catalog.groups())?,
+            Connection::ReverseProxy(_) | Connection::Radius(_) => Claims::default(),
+        };
+        Ok((verdict, claims))
     }
 
     /// Registers an application under a new id.

@@ -62,7 +62,6 @@ async fn answer(
         Some(url) => (admin.check_access(&account.id, url).await?, Claims::default()),
         None => admin.preview_claims(&application.id, &account.id).await?,
     };
-    let claims = if application.connection == ConnectionKind::OpenId { claims } else { Claims::default() };
     let name = account.name().to_owned();
     Ok(Answer { id: account.id, name, is_invited: account.state == AccountState::Invited, verdict, claims })
 }
