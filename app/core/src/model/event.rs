@@ -156,8 +156,8 @@ pub enum ActivityCategory {
 }
 
 impl ActivityCategory {
-    /// All categories.
-    pub const ALL: [Self; 5] = [Self::Refusals, Self::Routine, Self::SignIns, Self::Factors, Self::Account];
+    /// All categories. Events with the same time are listed in this order, which puts an effect above its cause.
+    pub const ALL: [Self; 5] = [Self::Routine, Self::SignIns, Self::Factors, Self::Account, Self::Refusals];
 
     /// The greatest [capacity](Self::capacity).
     pub const MAX_CAPACITY: usize = Self::Account.capacity();

@@ -152,6 +152,18 @@ async fn owner_unlocks_after_step_up_and_the_count_begins_again() {
 }
 
 #[tokio::test]
+async fn activity_lists_the_lockout_above_the_wrong_code_that_caused_it() {
+    let (ssh, _, phone) = ssh_and_ada().await;
+    let app = &ssh.app;
+    guess_patiently(&ssh, &phone, 50).await;
+    app.advance(STEP);
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    let activity = app.portal.accounts.activity(&ada.context).await.done();
+    let position = |kind| activity.iter().position(|event| event.kind == kind).expect("it is listed");
+    assert!(position(EventKind::ApplicationLocked) < position(EventKind::RadiusRefused), "{activity:?}");
+}
+
+#[tokio::test]
 async fn unlocking_lifts_no_other_lockout() {
     let (ssh, _, phone) = ssh_and_ada().await;
     let app = &ssh.app;
