@@ -1,5 +1,6 @@
 //! The list of people: complete, searchable, sorted and counted.
 
+use futures::TryStreamExt as _;
 use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal, ListedPerson};
 use postern_app::users::{AccountStatus, Invitee};
 use postern_core::model::Language;
@@ -89,6 +90,20 @@ async fn page_of_an_unchanged_list_takes_three_store_calls() {
     let before = app.store.calls();
     first_page(&app, &search("some")).await;
     assert_eq!(app.store.calls() - before, 3, "the markers, the accounts and their last emails");
+}
+
+#[tokio::test]
+async fn listing_all_accounts_searches_the_list_once() {
+    let app = TestApp::open().await;
+    for number in 0..60 {
+        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
+    }
+    first_page(&app, &search("p")).await;
+    let before = app.store.calls();
+    let batches = app.portal.admin.all_accounts(&AccountQuery::default()).await.done();
+    let sizes: Vec<usize> = batches.map_ok(|batch| batch.len()).try_collect().await.expect("a store");
+    assert_eq!(sizes, [50, 10]);
+    assert_eq!(app.store.calls() - before, 1 + 2 * 2, "the markers once, and accounts and last emails for each batch");
 }
 
 #[tokio::test]
