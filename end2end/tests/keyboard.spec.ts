@@ -250,6 +250,17 @@ test.describe("with scripts", () => {
     await toggle(page.getByRole("checkbox", { name: /^staff/ }));
     await enter(admin, button("Add application"));
     await expect(admin.secret).toBeVisible();
+
+    await enter(admin, section("Applications"));
+    await enter(admin, () => admin.link("Add application").first());
+    await enter(admin, link("RADIUS"));
+    await type(page.getByLabel("Name"), "Bastion");
+    await type(page.getByLabel("Source addresses"), "192.0.2.7");
+    await toggle(page.getByRole("checkbox", { name: /^staff/ }));
+    await enter(admin, button("Add application"));
+    await expect(page.locator("#pam-line")).toBeVisible();
+    await enter(admin, link("Done"));
+    await admin.expectHeading("Bastion");
   });
 });
 
