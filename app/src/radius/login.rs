@@ -13,7 +13,7 @@ use postern_core::model::{
     Code, EmailAddress, Event, EventKind, FactorKind, FactorRecord, RadiusRefusal, Refusal, Timestamp, User, UserId,
     UserName,
 };
-use postern_core::port::{Expect, Key, Revision};
+use postern_core::port::{Expect, Key, LoadedRecord, Revision};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
@@ -65,8 +65,9 @@ impl Radius {
             self.report_rejection(login, None, Rejection::UnknownUser).await;
             return Ok(Err(Rejection::UnknownUser));
         };
-        let verification = Verification { radius: self, login, id: account.id, key: users::tables::user(account.id) };
-        let refusal = match verification.verify(&account.user, code).await {
+        let key = users::tables::user(account.id);
+        let verification = Verification { radius: self, login, id: account.id, key, user: &account.user, revision };
+        let refusal = match verification.verify(code).await {
             Ok(()) => return Ok(Ok(())),
             Err(UseCaseError::Refused(Refused(refusal))) => refusal,
             Err(UseCaseError::InternalError(error)) => return Err(error),
@@ -192,16 +193,19 @@ struct Verification<'a> {
     login: &'a Login<'a>,
     id: UserId,
     key: RecordKey<User>,
+    /// The account as it was first loaded, at `revision`.
+    user: &'a User,
+    revision: Revision,
 }
 
 impl Verification<'_> {
     /// Compares a code with the account's authenticator apps and hardware tokens, as one attempt. For somebody who
     /// would be refused anyway, nothing is counted or compared.
-    async fn verify(&self, user: &User, code: &Code) -> Result<(), UseCaseError<Refused>> {
+    async fn verify(&self, code: &Code) -> Result<(), UseCaseError<Refused>> {
         let now = self.login.now;
-        self.check_access(user, now)?;
+        self.check_access(self.user, now)?;
         self.check_login_rate()?;
-        let kinds = code_kinds(user);
+        let kinds = code_kinds(self.user);
         let first_kind = kinds.first().ok_or(Refusal::NotEnrolled)?;
         let counted = engine::count_attempt(self, first_kind, now).await?;
         let mut refusal = RadiusRefusal::WrongCode;
@@ -264,6 +268,13 @@ impl VerificationContext for Verification<'_> {
 
     fn user_key(&self) -> &RecordKey<User> {
         &self.key
+    }
+
+    fn open_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
+        if stored.revision == self.revision {
+            return Ok(self.user.clone());
+        }
+        self.records().open(&self.key, &stored.value)
     }
 
     fn attempts_key(&self, _: &FactorKind) -> Key {

@@ -104,7 +104,8 @@ impl UserRepository {
         Ok(has_key.then_some(FoundAccount { id, user }))
     }
 
-    /// Returns the account that has this user name or address now, and the revision of its record.
+    /// Returns the account that has this user name or address now, and the revision of its record. It bypasses the
+    /// cache, because a login changes the record.
     pub(crate) async fn find_by_login(
         &self,
         text: &str,
@@ -121,7 +122,7 @@ impl UserRepository {
             (None, None) => None,
         };
         let Some(id) = id else { return Ok(None) };
-        let Some((user, revision)) = self.load(id, now).await? else { return Ok(None) };
+        let Some((user, revision)) = self.backend.records.load(&tables::user(id), now).await? else { return Ok(None) };
         let is_current = match (&user.account, &address) {
             (Some(_), Some(address)) => has_address(&user, address)?,
             (Some(account), None) => Some(&account.user_name) == name.as_ref(),

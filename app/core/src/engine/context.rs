@@ -6,7 +6,7 @@ use super::outcome::UseCaseError;
 use super::{InternalError, RecordKey, Records, Result, Transaction};
 use crate::factor::{Factors, Notice};
 use crate::model::{FactorId, FactorKind, FactorRecord, Refusal, Timestamp, User};
-use crate::port::Key;
+use crate::port::{Key, LoadedRecord};
 use crate::rules::throttle::Policy;
 
 /// Returns the store key of a user's attempt counter. Counters are per factor kind, so re-enrolling does not reset
@@ -33,6 +33,14 @@ pub trait VerificationContext: Sync {
 
     /// Returns the user record's store key. Attempt counters share its slot.
     fn user_key(&self) -> &RecordKey<User>;
+
+    /// Decrypts the user record that the engine has loaded.
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] if the record cannot be decrypted or decoded.
+    fn open_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
+        self.records().open(self.user_key(), &stored.value)
+    }
 
     /// Returns the key of the counter to which an attempt with this factor kind is charged.
     fn attempts_key(&self, kind: &FactorKind) -> Key {

@@ -200,7 +200,7 @@ async fn verify_and_consume<D: VerificationContext>(
     next: NextAttempt,
     now: Timestamp,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
-    let (mut user, revision) = context.records().decrypt_stored(context.user_key(), stored)?;
+    let mut user = context.open_user(stored)?;
     let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
     let Some((record, verdict)) = verify_candidates(&mut user, factor, context, submission, now)? else {
         // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
@@ -229,7 +229,7 @@ async fn verify_and_consume<D: VerificationContext>(
     consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now, notice };
     let mut tx = Transaction::new(context.records(), now);
-    tx.expect(context.user_key(), Expect::Revision(revision));
+    tx.expect(context.user_key(), Expect::Revision(stored.revision));
     tx.reset_attempts(context.attempts_key(&factor.kind()));
     let passed = context.accept(user, prior_state, &verified, &mut tx).await?;
     if !tx.commit().await? {
