@@ -270,7 +270,7 @@ impl VerificationContext for Verification<'_> {
         &self.key
     }
 
-    fn open_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
+    fn decrypt_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
         if stored.revision == self.revision {
             return Ok(self.user.clone());
         }

@@ -38,7 +38,7 @@ pub trait VerificationContext: Sync {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if the record cannot be decrypted or decoded.
-    fn open_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
+    fn decrypt_user(&self, stored: &LoadedRecord) -> Result<User, InternalError> {
         self.records().open(self.user_key(), &stored.value)
     }
 

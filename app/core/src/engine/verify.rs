@@ -33,8 +33,7 @@ impl CountedAttempt {
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn user(&self, context: &impl VerificationContext) -> Result<Option<User>, InternalError> {
-        let Some(stored) = &self.stored else { return Ok(None) };
-        Ok(Some(context.records().decrypt_stored(context.user_key(), stored)?.0))
+        self.stored.as_ref().map(|stored| context.decrypt_user(stored)).transpose()
     }
 }
 
@@ -200,7 +199,7 @@ async fn verify_and_consume<D: VerificationContext>(
     next: NextAttempt,
     now: Timestamp,
 ) -> Result<Outcome<D::Output>, UseCaseError<D::Refusal>> {
-    let mut user = context.open_user(stored)?;
+    let mut user = context.decrypt_user(stored)?;
     let prior_state = context.admit(&user, now).map_err(UseCaseError::Refused)?;
     let Some((record, verdict)) = verify_candidates(&mut user, factor, context, submission, now)? else {
         // Keep the attempt counter if the factor is enrolled but ineligible; a reset would allow unlimited guesses.
