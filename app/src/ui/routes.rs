@@ -75,7 +75,7 @@ struct Endpoint<H> {
     /// If set, the endpoint needs an account. Others are sent to sign in, and then to this page.
     after_sign_in: Option<Page>,
     /// Whether an account that still has to enrol a required factor is sent to do that.
-    needs_enrolment: bool,
+    requires_enrolment: bool,
     /// Each function provides one value as Leptos context.
     providers: Vec<Arc<dyn Fn() + Send + Sync>>,
     handler: H,
@@ -148,7 +148,7 @@ impl Routes {
             path: path.to_string(),
             policy,
             after_sign_in: None,
-            needs_enrolment: false,
+            requires_enrolment: false,
             providers: Vec::new(),
             handler,
         });
@@ -223,7 +223,7 @@ impl Routes {
             path,
             policy,
             after_sign_in: None,
-            needs_enrolment: false,
+            requires_enrolment: false,
             providers: Vec::new(),
             handler,
         });
@@ -268,9 +268,9 @@ impl Routes {
 
     /// Closes the pages that were added so far to an account that still has to enrol a required factor, and sends it to
     /// do that.
-    pub fn after_enrolment(mut self) -> Self {
+    pub fn require_enrolment(mut self) -> Self {
         for page in &mut self.pages {
-            page.needs_enrolment = true;
+            page.requires_enrolment = true;
         }
         self
     }
@@ -279,10 +279,10 @@ impl Routes {
     /// enrol a required factor.
     pub fn for_enrolment(mut self) -> Self {
         for page in &mut self.pages {
-            page.needs_enrolment = false;
+            page.requires_enrolment = false;
         }
         for form in &mut self.forms {
-            form.needs_enrolment = false;
+            form.requires_enrolment = false;
         }
         self
     }
@@ -357,7 +357,7 @@ impl<H> Endpoint<H> {
     fn restrict(&mut self, policy: SessionPolicy, after_sign_in: Page) {
         self.policy = policy;
         self.after_sign_in = Some(after_sign_in);
-        self.needs_enrolment = true;
+        self.requires_enrolment = true;
     }
 
     /// Returns the session if the policy asks for one, or the page that says why there is none.
@@ -377,7 +377,7 @@ impl<H> Endpoint<H> {
         })?;
         match (self.after_sign_in, &session.state) {
             (Some(page), None) => Err(sign_in_first(site, page, "")),
-            (_, Some(state)) if state.must_enrol && self.needs_enrolment => Err(enrol_first()),
+            (_, Some(state)) if state.must_enrol && self.requires_enrolment => Err(enrol_first()),
             _ => Ok(Some(session)),
         }
     }

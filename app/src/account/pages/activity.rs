@@ -13,7 +13,7 @@ const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(Page::Activity, load_page).after_enrolment()
+    Routes::new().account_page(Page::Activity, load_page).require_enrolment()
 }
 
 async fn load_page() -> UiResult {

@@ -16,7 +16,7 @@ const PAGE: Page = Page::Connect;
 pub fn routes(radius: Radius) -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .after_enrolment()
+        .require_enrolment()
         .form::<UnlockApplication>(PAGE, &[field!(UnlockApplication.id)])
         .with_summary(summarize)
         .provide(radius)

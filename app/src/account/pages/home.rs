@@ -17,7 +17,7 @@ use crate::ui::tools;
 const PAGE: Page = Page::Account;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).after_enrolment().sign_in_steps().form::<DismissSuggestion>(PAGE, &[])
+    Routes::new().account_page(PAGE, load_page).require_enrolment().sign_in_steps().form::<DismissSuggestion>(PAGE, &[])
 }
 
 /// The view model of the page.

@@ -18,7 +18,7 @@ use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 const PAGE: Page = Page::LostDevice;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).after_enrolment().sign_in_steps()
+    Routes::new().account_page(PAGE, load_page).require_enrolment().sign_in_steps()
 }
 
 /// The view model of the page.

@@ -14,7 +14,7 @@ const PAGE: Page = Page::Profile;
 pub fn routes() -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .after_enrolment()
+        .require_enrolment()
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
         .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])

@@ -24,7 +24,7 @@ const FORM_SCOPE: &str = "clients";
 pub fn routes() -> Routes {
     email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
         .page(PAGE, load_page)
-        .after_enrolment()
+        .require_enrolment()
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
         .form::<Keep>(PAGE, &[field!(Keep.client)])

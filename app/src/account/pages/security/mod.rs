@@ -24,7 +24,7 @@ use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
 const PAGE: Page = Page::Security;
 
 pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).after_enrolment().merge(methods::routes()).merge(devices::routes())
+    Routes::new().account_page(PAGE, load_page).require_enrolment().merge(methods::routes()).merge(devices::routes())
 }
 
 /// The view model of the page.
