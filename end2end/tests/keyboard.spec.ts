@@ -221,6 +221,14 @@ test.describe("with scripts", () => {
       await tabTo(admin, control);
       await page.keyboard.press("Space");
     };
+    const addApplication = async (connection: string, fields: Record<string, string>) => {
+      await enter(admin, section("Applications"));
+      await enter(admin, () => admin.link("Add application").first());
+      await enter(admin, link(connection));
+      for (const [label, text] of Object.entries(fields)) await type(page.getByLabel(label), text);
+      await toggle(page.getByRole("checkbox", { name: /^staff/ }));
+      await enter(admin, button("Add application"));
+    };
     await signInAsAdministrator(visitor, portal);
     portal.groups("create", "staff");
     for (const name of ["Groups", "Audit log", "Hardware tokens", "API tokens", "Settings", "Overview", "People"]) {
@@ -242,22 +250,10 @@ test.describe("with scripts", () => {
     await enter(admin, link("Ada Lovelace"));
     await admin.expectHeading("Ada Lovelace");
 
-    await enter(admin, section("Applications"));
-    await enter(admin, () => admin.link("Add application").first());
-    await enter(admin, link("OpenID Connect"));
-    await type(page.getByLabel("Name"), "Wiki");
-    await type(page.getByLabel("Redirect URIs"), "https://wiki.example.org/callback");
-    await toggle(page.getByRole("checkbox", { name: /^staff/ }));
-    await enter(admin, button("Add application"));
+    await addApplication("OpenID Connect", { Name: "Wiki", "Redirect URIs": "https://wiki.example.org/callback" });
     await expect(admin.secret).toBeVisible();
 
-    await enter(admin, section("Applications"));
-    await enter(admin, () => admin.link("Add application").first());
-    await enter(admin, link("RADIUS"));
-    await type(page.getByLabel("Name"), "Bastion");
-    await type(page.getByLabel("Source addresses"), "192.0.2.7");
-    await toggle(page.getByRole("checkbox", { name: /^staff/ }));
-    await enter(admin, button("Add application"));
+    await addApplication("RADIUS", { Name: "Bastion", "Source addresses": "192.0.2.7" });
     await expect(page.locator("#pam-line")).toBeVisible();
     await enter(admin, link("Done"));
     await admin.expectHeading("Bastion");

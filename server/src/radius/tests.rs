@@ -28,10 +28,10 @@ struct Echo {
 
 impl Echo {
     async fn start() -> Self {
-        Self::with("127.0.0.2:0", REJECT_DELAY).await
+        Self::start_on("127.0.0.2:0", REJECT_DELAY).await
     }
 
-    async fn with(address: &str, reject_delay: Duration) -> Self {
+    async fn start_on(address: &str, reject_delay: Duration) -> Self {
         let socket = Socket::bind(address.parse().expect("an address")).await.expect("a free port");
         let port = socket.local_addr().expect("bound").port();
         let client = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).await.expect("a free port");
@@ -73,7 +73,7 @@ async fn echo(datagram: Vec<u8>, released: CancellationToken) -> Option<Response
 #[tokio::test]
 async fn response_on_a_wildcard_address_comes_from_the_address_that_was_asked() {
     for wildcard in ["0.0.0.0:0", "[::]:0"] {
-        let mut echo = Echo::with(wildcard, REJECT_DELAY).await;
+        let mut echo = Echo::start_on(wildcard, REJECT_DELAY).await;
         echo.begin(ACCEPT).await;
         assert_eq!(echo.receive().await, ACCEPT, "{wildcard}");
     }
@@ -88,7 +88,7 @@ async fn oversized_datagram_is_truncated() {
 
 #[tokio::test]
 async fn later_accept_overtakes_a_delayed_reject() {
-    let mut echo = Echo::with("127.0.0.2:0", Duration::from_hours(1)).await;
+    let mut echo = Echo::start_on("127.0.0.2:0", Duration::from_hours(1)).await;
     echo.begin(REJECT).await;
     echo.begin(ACCEPT).await;
     assert_eq!(echo.receive().await, ACCEPT);

@@ -13,6 +13,15 @@ async fn invite(app: &TestApp, address: &str, name: &str) {
     app.portal.admin.invite(Invitee { display_name: Some(name.to_owned()), ..invitee }).await.done();
 }
 
+/// Returns a portal with ten people more than a page holds.
+async fn app_with_sixty_people() -> TestApp {
+    let app = TestApp::open().await;
+    for number in 0..60 {
+        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
+    }
+    app
+}
+
 fn search(text: &str) -> AccountQuery {
     AccountQuery { search: Some(text.to_owned()), ..AccountQuery::default() }
 }
@@ -69,10 +78,7 @@ async fn list_is_sorted_as_asked() {
 
 #[tokio::test]
 async fn deleting_the_accounts_of_one_page_does_not_make_the_next_skip_any() {
-    let app = TestApp::open().await;
-    for number in 0..60 {
-        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
-    }
+    let app = app_with_sixty_people().await;
     let page = first_page(&app, &AccountQuery::default()).await;
     for account in &page.items {
         app.portal.admin.delete_account(&account.id).await.done();
@@ -82,10 +88,7 @@ async fn deleting_the_accounts_of_one_page_does_not_make_the_next_skip_any() {
 
 #[tokio::test]
 async fn page_of_an_unchanged_list_takes_three_store_calls() {
-    let app = TestApp::open().await;
-    for number in 0..60 {
-        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
-    }
+    let app = app_with_sixty_people().await;
     first_page(&app, &search("p")).await;
     let before = app.store.calls();
     first_page(&app, &search("some")).await;
@@ -94,10 +97,7 @@ async fn page_of_an_unchanged_list_takes_three_store_calls() {
 
 #[tokio::test]
 async fn listing_all_accounts_searches_the_list_once() {
-    let app = TestApp::open().await;
-    for number in 0..60 {
-        invite(&app, &format!("p{number}@example.org"), "Somebody").await;
-    }
+    let app = app_with_sixty_people().await;
     first_page(&app, &search("p")).await;
     let before = app.store.calls();
     let batches = app.portal.admin.all_accounts(&AccountQuery::default()).await.done();
