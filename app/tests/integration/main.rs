@@ -1,16 +1,18 @@
 //! Integration tests that use an in-memory store and a manual clock.
 
-mod accounts;
-mod applications;
+mod account;
+mod admin;
 mod architecture;
-mod clients;
+mod backup;
+mod demo;
 mod directory;
 mod harness;
 mod i18n;
-mod operator;
+mod identity;
+mod mfa_api;
 mod quorum;
-mod radius;
-mod rules;
-mod sample_company;
-mod security_keys;
+mod sign_in;
+mod sso;
+mod state_machine;
 mod vault;
+mod web;

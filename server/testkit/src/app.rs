@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use axum::Router;
 use postern::app::{App, Platform};
-use postern::config::ConnectionLimits;
-use postern::config::{Config, ConfigSources};
+use postern::config::{Config, ConfigSources, ConnectionLimits};
 use postern_app::Services;
 use postern_app::factors::FactorModule;
 use postern_core::port::{Clock as _, Key, LoadedRecord, Store};

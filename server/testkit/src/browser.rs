@@ -5,16 +5,16 @@ use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::sync::{Arc, OnceLock, Weak};
 
-use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
-use axum::http;
+use axum::{Router, http};
 use reqwest::header::{HOST, ORIGIN, REFERER};
 use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use tower::ServiceExt as _;
 
 use crate::openapi::OpenApi;
+
 pub use crate::response::TestResponse;
 
 #[derive(Clone)]

@@ -5,13 +5,19 @@
 
 #![allow(clippy::return_self_not_must_use, clippy::len_without_is_empty, reason = "only tests call these functions")]
 
+pub mod account;
 pub mod app;
 pub mod browser;
 pub mod directory_server;
 pub mod fake_directory;
+pub mod faulty_store;
+#[path = "../../../app/tests/integration/harness/healthy_process.rs"]
+mod healthy_process;
+pub mod mfa_api;
 pub mod openapi;
 pub mod operator;
 pub mod phone;
+pub mod portal;
 pub mod process;
 pub mod prometheus;
 pub mod radius;
@@ -23,4 +29,5 @@ pub mod service;
 pub mod slapd;
 pub mod smtp;
 pub mod terminal;
+pub mod visit;
 pub mod wait;

@@ -8,11 +8,10 @@ use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
 use postern::platform::{SystemClock, SystemEntropy};
-use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::email::CodeForm;
-use postern_app::factors;
 use postern_app::sign_in::SignInOutcome;
+use postern_app::{Services, factors};
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};

@@ -1,11 +1,12 @@
 //! Tests of the server for `make test`: HTTP, commands, configuration, email delivery and both stores.
 
+mod cli;
 mod config;
-mod doc_links;
+mod docs;
 mod http;
-mod init;
 mod ldap;
+mod listener;
 mod mail;
-mod operator;
 mod release_fixtures;
 mod store;
+mod telemetry;

@@ -5,8 +5,8 @@ use postern_app::directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
 use postern_core::model::{Network, Permission, Refusal, Role};
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, is_disabled, kinds, link};
-use crate::accounts::roles::operator;
-use crate::accounts::setup::{BOB, MINUTE, email_account, with_totp};
+use crate::admin::roles::operator;
+use crate::harness::accounts::{BOB, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
 
 const CAROL: &str = "carol@example.org";

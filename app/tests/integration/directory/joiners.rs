@@ -5,7 +5,7 @@ use postern_app::directory::{ChangeKind, DirectorySettings, Entry, EntryProblemK
 use postern_core::model::Refusal;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};
-use crate::accounts::setup::{BOB, MINUTE, invitation_token};
+use crate::harness::accounts::{BOB, MINUTE, invitation_token};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
 
 #[tokio::test]

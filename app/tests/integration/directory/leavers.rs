@@ -8,13 +8,13 @@ use postern_core::model::{Network, Refusal, Role};
 use postern_core::testing::MemoryStore;
 
 use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};
-use crate::accounts::app_passwords::{CALENDAR, WIKI, send};
-use crate::accounts::applications::{Client, deliver_logouts, has_access, register};
-use crate::accounts::gate::{check, pass};
-use crate::accounts::roles::operator;
-use crate::accounts::setup::{BOB, HOUR, MINUTE, email_account, invitation_token, with_key};
+use crate::admin::roles::operator;
+use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, invitation_token, with_key};
+use crate::harness::oidc::{Client, deliver_logouts, has_access, register};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
+use crate::sso::app_passwords::{CALENDAR, WIKI, send};
+use crate::sso::gate::{check, pass};
 
 const NOTES: Client = Client { id: "notes", level: 1, who: None };
 

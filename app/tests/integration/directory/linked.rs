@@ -5,8 +5,8 @@ use postern_app::backend::Settings;
 use postern_core::model::{GroupName, Refusal};
 
 use super::{account, count_accounts, follow_ada_and_bob, groups_of, is_disabled};
-use crate::accounts::applications::{Client, has_access, register};
-use crate::accounts::setup::{BOB, HOUR, MINUTE, email_account};
+use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account};
+use crate::harness::oidc::{Client, has_access, register};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 const NEW_ADDRESS: &str = "countess@example.org";

@@ -13,7 +13,7 @@ mod views;
 use postern_app::admin::{AccountQuery, AccountState, AccountView, DirectoryRequest};
 use postern_app::directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
 
-use crate::accounts::setup::BOB;
+use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};
 
 /// The groups that are mapped.

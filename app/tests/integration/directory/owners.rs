@@ -6,7 +6,7 @@ use postern_core::factor::totp;
 use postern_core::model::Refusal;
 
 use super::{account, follow_ada_and_bob};
-use crate::accounts::setup::{MINUTE, STEP_UP_WINDOW, email_account, with_recovery_codes, with_totp};
+use crate::harness::accounts::{MINUTE, STEP_UP_WINDOW, email_account, with_recovery_codes, with_totp};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, Visitor, code};
 
 const PROPOSED: &str = "ada.king@example.org";

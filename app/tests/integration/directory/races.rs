@@ -10,7 +10,7 @@ use postern_core::engine::InternalError;
 use postern_core::model::Role;
 
 use super::{GROUPS, account, add_people, connect, count_accounts, follow_ada_and_bob, is_disabled, problems, status};
-use crate::accounts::setup::{BOB, MILLISECOND};
+use crate::harness::accounts::{BOB, MILLISECOND};
 use crate::harness::{FakeDirectory, ResultExt, TestApp};
 
 /// How long a run that has crashed keeps others out.

@@ -7,7 +7,7 @@ use postern_app::directory::{Entry, Failure, Health, Outcome};
 use postern_core::port::Key;
 
 use super::{GROUPS, add_people, connect, count_accounts, follow_ada_and_bob, status};
-use crate::accounts::setup::{MILLISECOND, email_account};
+use crate::harness::accounts::{MILLISECOND, email_account};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, concurrently};
 

@@ -5,7 +5,7 @@ use postern_app::directory::{DirectorySettings, LinkStatus};
 use postern_core::model::{GroupName, UserId};
 
 use super::{GROUPS, account, follow_ada_and_bob};
-use crate::accounts::setup::{BOB, HOUR};
+use crate::harness::accounts::{BOB, HOUR};
 use crate::harness::{FakeDirectory, ResultExt, TestApp};
 
 async fn add_bob_without_invitation(app: &TestApp) {

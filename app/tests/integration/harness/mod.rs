@@ -1,11 +1,14 @@
 //! Shared fixtures: an application with a manual clock and captured emails, and simulated browsers.
 
+pub mod accounts;
 mod answer;
 mod concurrency;
 mod directory;
 mod healthy_process;
 mod interleaved;
 mod log;
+pub mod oidc;
+pub mod operator;
 mod pages;
 mod phone;
 pub mod restore;
@@ -17,11 +20,10 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use postern_app::Services;
 use postern_app::applications::{Declarations, GateSettings};
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors;
 use postern_app::maintenance::OpenError;
+use postern_app::{Services, factors};
 use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;

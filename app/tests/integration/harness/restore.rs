@@ -3,10 +3,9 @@
 use std::sync::Arc;
 
 use futures::TryStreamExt as _;
-use postern_app::Services;
-use postern_app::factors;
 use postern_app::maintenance::{RestoreReport, Restorer, Snapshot};
 use postern_app::vault::Vaults;
+use postern_app::{Services, factors};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Store, StoreError};
 use postern_core::testing::SeededEntropy;

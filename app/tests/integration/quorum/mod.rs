@@ -7,13 +7,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors;
 use postern_app::quorum::{
     Deal, NewSession, Quorum, QuorumRefusal, SessionId, SessionRequest, ShareSet, ShareStatus, SharedSecret,
     SubmittedShare, UseCaseError,
 };
+use postern_app::{Services, factors};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::{BlockingPool, WorkError, WorkOrder, WorkSlot};
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};

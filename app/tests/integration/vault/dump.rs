@@ -2,7 +2,7 @@
 
 use postern_core::seal::Sealer;
 
-use crate::vault::app::{TestApp, entry, master};
+use crate::vault::setup::{TestApp, entry, master};
 
 const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::app::{TestApp, entries, network, or_refusal, user};
+use crate::vault::setup::{TestApp, entries, network, or_refusal, user};
 
 const DAY: Duration = Duration::from_hours(24);
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_app::vault::{MAX_ENTRIES, VaultRefusal};
 
-use crate::vault::app::{ENTRY_BYTES, TestApp, entries, entry, network, or_refusal, user};
+use crate::vault::setup::{ENTRY_BYTES, TestApp, entries, entry, network, or_refusal, user};
 
 const HOUR: Duration = Duration::from_hours(1);
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::app::{TestApp, describe, entries, entry};
+use crate::vault::setup::{TestApp, describe, entries, entry};
 
 #[tokio::test]
 async fn entries_keep_insertion_order() {

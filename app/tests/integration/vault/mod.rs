@@ -1,10 +1,10 @@
 //! Vaults of client-side encrypted entries.
 
-pub mod app;
 mod dump;
 mod growth;
 mod limits;
 mod lists;
 mod races;
+pub mod setup;
 mod store_failures;
 mod unused;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::app::{ENTRY_BYTES, TestApp, entries};
+use crate::vault::setup::{ENTRY_BYTES, TestApp, entries};
 
 /// Spawns `racers` tasks and returns their results in order.
 async fn concurrently<T, F>(app: &Arc<TestApp>, task_count: usize, race: impl Fn(Arc<TestApp>, usize) -> F) -> Vec<T>

@@ -2,7 +2,7 @@
 
 use postern_app::vault::{Replacement, UseCaseError};
 
-use crate::vault::app::{ENTRY_BYTES, TestApp, blob, entries, network, user};
+use crate::vault::setup::{ENTRY_BYTES, TestApp, blob, entries, network, user};
 
 /// Upper bound on the store calls made by any operation under test.
 const MAX_STORE_CALLS: u64 = 12;

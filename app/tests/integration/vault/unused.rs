@@ -5,7 +5,7 @@ use std::time::Duration;
 use postern_app::vault::VaultRefusal;
 use postern_core::port::Key;
 
-use crate::vault::app::{ENTRY_BYTES, TestApp};
+use crate::vault::setup::{ENTRY_BYTES, TestApp};
 
 const DAY: Duration = Duration::from_hours(24);
 const MONTH: Duration = Duration::from_hours(30 * 24);

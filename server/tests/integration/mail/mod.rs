@@ -11,9 +11,8 @@ use std::time::Duration;
 
 use postern::config::{Config, ConfigSources, Mail};
 use postern::mail::{self, Outbox, Smtp, Transport};
-use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors;
+use postern_app::{Services, factors};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
 use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};

@@ -7,14 +7,14 @@ use postern_core::model::{Language, Role};
 use postern_core::testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use url::form_urlencoded::Serializer;
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::operator_with_key;
-use crate::http::gate;
+use crate::http::admin::roles::operator_with_key;
+use crate::http::sign_in::step_up::STALE_SECS;
+use crate::http::sso::gate::flow;
 
 const REVIEW: &str = "/admin/applications/review";
 const SAVE: &str = "/forms/admin/applications/access";

@@ -4,15 +4,15 @@ use postern_app::admin::AuditQuery;
 use postern_app::applications::ApplicationFields;
 use postern_core::model::Role;
 use serde_json::json;
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
+use testkit::visit::assert_shows;
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::{operator, operator_with_key};
-use crate::http::gate;
-use crate::http::helpers::assert_shows;
-use crate::http::oidc::client::{
+use crate::http::admin::roles::{operator, operator_with_key};
+use crate::http::sign_in::step_up::STALE_SECS;
+use crate::http::sso::gate::flow;
+use crate::http::sso::oidc::client::{
     ALL_SCOPES, CALLBACK, Client, DISCOVERY, PKCE, SILENT, VERIFIER, assert_error, assert_error_page, click, declare,
     settings, url,
 };

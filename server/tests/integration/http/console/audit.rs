@@ -3,11 +3,11 @@
 use postern_app::applications::ApplicationFields;
 use postern_app::audit::{Action, Actor, AuditEvent};
 use postern_core::model::Role;
+use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::http::accounts::{GRACE, signed_in};
-use crate::http::admin_console::{operator, register_application};
+use crate::http::admin::roles::{operator, register_application};
 
 /// Returns a portal with Grace's account, and the browser of an auditor.
 async fn portal() -> (TestApp, Browser) {

@@ -3,14 +3,14 @@
 use postern_app::admin::{AccountState, DirectoryRequest};
 use postern_app::directory::{Entry, ReadError, ReadErrorKind};
 use postern_core::model::Role;
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 use testkit::wait;
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::operator;
+use crate::http::admin::roles::operator;
+use crate::http::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/directory";
 const RUN: &str = "/forms/admin/directory/run";

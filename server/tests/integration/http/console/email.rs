@@ -3,14 +3,14 @@
 use postern_app::admin::{AuditQuery, EmailStatus, LastEmail};
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
+use testkit::account::{ADA, GRACE};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait;
 
-use crate::http::accounts::{ADA, GRACE};
-use crate::http::admin_console::operator;
-use crate::http::sample_company;
+use crate::http::admin::roles::operator;
+use crate::http::demo::sample_company;
 
 const SETTINGS: &str = "/admin/settings";
 const TEST_ADDRESS: &str = "/forms/admin/settings/test-email";

@@ -3,12 +3,12 @@
 use postern_app::admin::GroupFields;
 use postern_app::applications::ApplicationFields;
 use postern_core::model::Role::{Administrator, Auditor, HelpDesk};
+use testkit::account::{GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::http::accounts::{GRACE, signed_in};
-use crate::http::admin_console::{application_fields, operator};
-use crate::http::oidc::client::declare;
+use crate::http::admin::roles::{application_fields, operator};
+use crate::http::sso::oidc::client::declare;
 
 const CREATE: &str = "/forms/admin/groups/create";
 const CHANGE: &str = "/forms/admin/groups/change";

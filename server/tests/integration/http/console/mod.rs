@@ -11,5 +11,6 @@ mod people;
 mod person;
 mod radius;
 mod roles;
+pub mod setup;
 mod synced_people;
 mod tokens;

@@ -8,14 +8,14 @@ use postern_app::audit::Action;
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
 use postern_core::testing::Authenticator;
+use testkit::account::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 
-use crate::http::accounts::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
-use crate::http::accounts_step_up::add_key;
-use crate::http::admin_console::{operator, register_application};
-use crate::http::sample_company;
+use crate::http::admin::roles::{operator, register_application};
+use crate::http::demo::sample_company;
+use crate::http::sign_in::step_up::add_key;
 
 const SINGLE_ADMINISTRATOR: &str = "There is only one administrator";
 

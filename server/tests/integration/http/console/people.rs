@@ -2,12 +2,12 @@
 
 use postern_core::model::{Language, Role};
 use serde_json::json;
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::{operator, operator_with_key};
+use crate::http::admin::roles::{operator, operator_with_key};
+use crate::http::sign_in::step_up::STALE_SECS;
 
 const CHANGE: &str = "/forms/admin/people/change";
 const PREVIEW: &str = "/forms/admin/invitations/preview";

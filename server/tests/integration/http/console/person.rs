@@ -6,14 +6,14 @@ use postern_app::users::Invitee;
 use postern_core::model::{GroupName, Language, Role};
 use reqwest::Method;
 use serde_json::{Value, json};
+use testkit::account::{ADA, GRACE, Owner, forms, new_recovery_codes, pass_email_step_on};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::smtp::SmtpBehavior;
 use testkit::wait::until;
 
-use crate::http::accounts::{ADA, GRACE, Owner, forms, new_recovery_codes, pass_email_step_on};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::{application_fields, call, create_token, operator, operator_with_key};
+use crate::http::admin::roles::{application_fields, call, create_token, operator, operator_with_key};
+use crate::http::sign_in::step_up::STALE_SECS;
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const SET_GROUPS: &str = "/forms/admin/person/groups";

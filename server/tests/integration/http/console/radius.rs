@@ -3,14 +3,14 @@
 use postern_app::applications::ApplicationFields;
 use postern_core::model::{FAILURES_FOR_LOCKOUT, Role};
 use postern_core::rules::limits;
+use testkit::account::{ADA, GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::radius::{RadiusClient, Verdict};
+use testkit::visit::assert_shows;
 
-use crate::http::accounts::{ADA, GRACE, Owner};
-use crate::http::admin_console::operator;
-use crate::http::helpers::assert_shows;
-use crate::http::oidc::client::click;
+use crate::http::admin::roles::operator;
+use crate::http::sso::oidc::client::click;
 
 const NEW: &str = "/admin/applications/new/radius";
 const OVERVIEW: &str = "/admin/applications/application?id=SSH";

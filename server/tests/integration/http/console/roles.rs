@@ -9,17 +9,17 @@ use postern_core::model::Role::{self, Administrator, Auditor, HelpDesk};
 use scraper::{ElementRef, Selector};
 use serde_json::json;
 use tempfile::NamedTempFile;
+use testkit::account::{ADA, GRACE, Owner, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::FakeDirectory;
+use testkit::portal::route_table;
 use url::form_urlencoded::{Serializer, parse};
 
-use crate::http::accounts::{ADA, GRACE, Owner, signed_in};
-use crate::http::admin_console::{
+use crate::http::admin::roles::{
     ALL, AUDIT, Fields, MANAGE, REDIRECT_URI, SUPPORT, create_token, may_submit, operator, register_application,
 };
-use crate::http::gate;
-use crate::http::test_portal::route_table;
+use crate::http::sso::gate::flow;
 
 /// An account with a role, which is not the operator's.
 const COLLEAGUE: &str = "colleague@example.org";

@@ -3,12 +3,12 @@
 use postern_app::admin::{AccountView, DirectoryRequest, DisabledBy};
 use postern_app::directory::Entry;
 use postern_core::model::Role;
+use testkit::account::{GRACE, Owner};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};
 use testkit::fake_directory::{FakeDirectory, entry};
 
-use crate::http::accounts::{GRACE, Owner};
-use crate::http::admin_console::operator;
+use crate::http::admin::roles::operator;
 
 const PAGE: &str = "/admin/people/person?id=grace.hopper";
 const CHANGE: &str = "/forms/admin/person/change";

@@ -3,11 +3,11 @@
 use postern_core::model::Role::{Administrator, Auditor, HelpDesk};
 use reqwest::Method;
 use serde_json::Value;
+use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};
 
-use crate::http::accounts::{ADA, GRACE, signed_in};
-use crate::http::accounts_step_up::STALE_SECS;
-use crate::http::admin_console::{call, create_token, operator};
+use crate::http::admin::roles::{call, create_token, operator};
+use crate::http::sign_in::step_up::STALE_SECS;
 
 const ASSIGN: &str = "/forms/admin/hardware-tokens/assign";
 const TAKE_BACK: &str = "/forms/admin/hardware-tokens/unassign";

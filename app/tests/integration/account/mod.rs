@@ -1,0 +1,12 @@
+//! What people do with their own account.
+
+mod activity;
+mod address;
+mod deletion;
+mod deletion_races;
+mod from_session;
+mod names;
+pub mod reports;
+mod sessions;
+mod several_apps;
+mod unused;

@@ -1,0 +1,149 @@
+//! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
+
+use postern_app::admin::{AdminRefusal, AuditQuery};
+use postern_app::gate::UseCaseError;
+use postern_core::model::Role;
+use serde_json::json;
+
+use super::setup::{
+    ADMITTED, CAROL, NOT_LISTED, SECOND, WIKI, add, audited, change_wiki, check, fields, group, member, named, open,
+    outcome, pass, portal, with_file,
+};
+use crate::admin::roles::operator;
+use crate::harness::{ADA, ResultExt};
+
+#[tokio::test]
+async fn every_role_reads_and_previews_and_only_administrators_change() {
+    for role in [Role::Administrator, Role::HelpDesk, Role::Auditor] {
+        let app = portal().await;
+        member(&app, CAROL, &[]).await;
+        app.portal.admin.create_group(&named("staff")).await.done();
+        add(&app, json!({})).await.done();
+        let admin = operator(&app, ADA, role).await.0.as_operator().await.expect("an operator");
+        let stricter = fields(json!({ "level": 2 }));
+        admin.groups().await.done();
+        admin.applications().await.done();
+        admin.application("Wiki").await.done();
+        admin.preview_change("Wiki", &stricter).await.done();
+
+        let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
+        let staff = group("staff");
+        let results = [
+            admin.create_group(&named("it")).await.map(drop),
+            admin.change_group(&staff, &named("Staff")).await.map(drop),
+            admin.add_to_group(&CAROL, &staff).await.map(drop),
+            admin.remove_from_group(&CAROL, &staff).await,
+            admin.delete_group(&staff).await.map(drop),
+            admin.register_application(&forge).await.map(drop),
+            admin.replace_application_secret("Forge").await.map(drop),
+            admin.remove_previous_secret("Forge").await,
+            admin.change_application("Wiki", &stricter).await.map(drop),
+            admin.remove_application("Wiki").await,
+        ];
+        for (index, result) in results.into_iter().enumerate() {
+            if role == Role::Administrator {
+                result.done();
+            } else {
+                assert_eq!(result.refusal(), AdminRefusal::Forbidden, "{role:?}, change {index}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn every_change_is_audited_unless_it_changes_nothing() {
+    let app = portal().await;
+    add(&app, json!({})).await.done();
+    for _ in 0..2 {
+        app.advance(SECOND);
+        change_wiki(&app, json!({ "level": 2 })).await.done();
+    }
+    app.portal.admin.remove_application("Wiki").await.done();
+    let expected = ["application.registered wiki", "application.changed wiki", "application.removed wiki"];
+    assert_eq!(audited(&app, "application").await, expected);
+}
+
+#[tokio::test]
+async fn change_applies_at_once_on_its_instance_and_within_2_seconds_on_another() {
+    let app = portal().await;
+    let other = with_file(app.second_instance().await, &[]);
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({})).await.done();
+    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    app.advance(SECOND * 2);
+    assert_eq!(outcome(check(&other, "GET", WIKI, &[&pass]).await), ADMITTED);
+
+    change_wiki(&app, json!({ "who": [] })).await.done();
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+    app.advance(SECOND * 2);
+    assert_eq!(outcome(check(&other, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+}
+
+#[tokio::test]
+async fn request_for_a_stored_application_takes_one_store_call() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &["staff"]).await;
+    add(&app, json!({ "who": ["group:staff"] })).await.done();
+    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    // The first request is audited.
+    check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
+    for _ in 0..5 {
+        // The server looks for changes every second.
+        app.portal.applications.refresh().await.expect("a store");
+        app.advance(SECOND);
+        let before = app.store.calls();
+        check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
+        assert_eq!(app.store.calls() - before, 1);
+    }
+}
+
+#[tokio::test]
+async fn instance_that_cannot_learn_of_changes_admits_nobody() {
+    let app = portal().await;
+    let assets = "https://wiki.example.org/assets";
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({ "paths": [{ "path": "/assets", "public": true }] })).await.done();
+    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    app.store.set_down(true);
+    app.advance(SECOND * 2);
+    for url in [WIKI, assets] {
+        let result = check(&app, "GET", url, &[&pass]).await;
+        assert!(matches!(result, Err(UseCaseError::InternalError(_))), "{url}: {result:?}");
+    }
+    app.store.set_down(false);
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), ADMITTED);
+}
+
+#[tokio::test]
+async fn audit_log_finds_a_stored_application_by_its_name_and_by_its_host() {
+    let app = portal().await;
+    add(&app, json!({})).await.done();
+    for (text, count) in [("Wiki", 1), ("wiki.example.org", 1), ("notes.example.org", 0)] {
+        let query = AuditQuery { application: Some(text.to_owned()), ..AuditQuery::default() };
+        assert_eq!(app.portal.admin.audit_events(&query, None).await.done().items.len(), count, "{text}");
+    }
+}
+
+#[tokio::test]
+async fn audit_log_follows_an_application_through_a_rename_and_tells_it_from_the_heir_of_its_name() {
+    let app = portal().await;
+    let old = add(&app, json!({})).await.done().id;
+    let carol = member(&app, CAROL, &[]).await;
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+    change_wiki(&app, json!({ "name": "Archive", "hosts": ["wiki.example.org", "old.example.org"] })).await.done();
+    let new = add(&app, json!({ "hosts": ["new.example.org"] })).await.done().id;
+    let opened = AuditQuery { action: Some("application.opened".to_owned()), ..AuditQuery::default() };
+    let count = async |query| app.portal.admin.audit_events(&query, None).await.done().items.len();
+    for (text, expected) in [(&*old, 1), ("archive", 1), ("old.example.org", 1), (&*new, 0), ("new.example.org", 0)] {
+        assert_eq!(
+            count(AuditQuery { application: Some(text.to_owned()), ..opened.clone() }).await,
+            expected,
+            "{text}"
+        );
+    }
+    for (text, expected) in [("ARCH", 1), ("old.ex", 1), ("new.ex", 0)] {
+        assert_eq!(count(AuditQuery { search: Some(text.to_owned()), ..opened.clone() }).await, expected, "{text}");
+    }
+    app.portal.admin.remove_application(&old).await.done();
+    assert_eq!(count(AuditQuery { application: Some(old), ..opened }).await, 1);
+}

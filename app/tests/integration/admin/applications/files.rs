@@ -1,0 +1,126 @@
+//! Applications of the configuration files, beside stored ones.
+
+use postern_app::admin::{AdminRefusal, ConnectionKind};
+use postern_app::applications::{Declarations, HostProblem, ReloadError, Source, Warning};
+use serde_json::json;
+
+use super::setup::{ADMITTED, CAROL, SECOND, WIKI, add, audited, fields, file, member, open, portal, with_file};
+use crate::harness::oidc::{Client, declare, deliver_logouts, register};
+use crate::harness::{ResultExt, TestApp};
+
+#[tokio::test]
+async fn applications_of_files_are_in_the_same_list_and_read_only() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    declare(&app, file(&[("notes.example.org", "everyone")]).gate, &[Client { id: "forge", level: 1, who: None }])
+        .await;
+    add(&app, json!({})).await.done();
+    let list = admin.applications().await.done();
+    let list: Vec<_> = list.iter().map(|it| (it.name.as_str(), it.connection, it.source)).collect();
+    let expected = [
+        ("forge", ConnectionKind::OpenId, Source::ConfigFile),
+        ("notes.example.org", ConnectionKind::ReverseProxy, Source::RulesFile),
+        ("Wiki", ConnectionKind::ReverseProxy, Source::Store),
+    ];
+    assert_eq!(list, expected);
+    for name in ["forge", "notes.example.org"] {
+        let changed = admin.change_application(name, &fields(json!({ "level": 2 }))).await;
+        assert_eq!(changed.refusal(), AdminRefusal::ApplicationReadOnly);
+        assert_eq!(admin.remove_application(name).await.refusal(), AdminRefusal::ApplicationReadOnly);
+    }
+}
+
+#[tokio::test]
+async fn reload_that_would_close_a_stored_host_is_rejected_as_a_whole() {
+    let app = portal().await;
+    let other = with_file(app.second_instance().await, &[]);
+    let carol = member(&app, CAROL, &[]).await;
+    add(&other, json!({})).await.done();
+    let covering = |host: &str| file(&[("notes.example.org", "everyone"), (host, "everyone")]);
+    let without_cookie_domain = Declarations::default();
+    for declarations in [covering("wiki.example.org"), covering("*.example.org"), without_cookie_domain] {
+        let result = app.portal.applications.reload(declarations).await;
+        assert!(matches!(&result, Err(ReloadError { application, .. }) if application == "Wiki"), "{result:?}");
+    }
+    assert_eq!(audited(&app, "application").await, ["application.registered wiki"]);
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+    assert!(open(&carol, "https://notes.example.org/").await.is_err());
+}
+
+#[tokio::test]
+async fn stored_host_that_a_file_covers_at_a_start_admits_nobody() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/assets", "public": true }] })).await.done();
+    let restarted = with_file(app.second_instance().await, &[("*.example.org", "everyone")]);
+    let admin = &restarted.portal.admin;
+    let carol = carol.via(&restarted);
+    assert!(open(&carol, WIKI).await.is_err());
+    assert!(open(&carol, "https://wiki.example.org/assets").await.is_err());
+    assert_eq!(open(&carol, "https://notes.example.org/").await, ADMITTED);
+    let warning = Warning::Host { host: "wiki.example.org".to_owned(), problem: HostProblem::InRulesFile };
+    assert_eq!(admin.application("Wiki").await.done().application.warnings, [warning]);
+
+    admin.remove_application("Wiki").await.done();
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+}
+
+#[tokio::test]
+async fn change_to_a_file_is_audited_once_by_all_instances_together() {
+    let app = portal().await;
+    let other = with_file(app.second_instance().await, &[]);
+    for declarations in [file(&[("notes.example.org", "everyone")]), file(&[("notes.example.org", CAROL)]), file(&[])] {
+        let (first, second) = tokio::join!(
+            app.portal.applications.reload(declarations.clone()),
+            other.portal.applications.reload(declarations.clone()),
+        );
+        first.and(second).expect("a reload");
+        // The next start finds nothing new.
+        let registry = &app.portal.applications;
+        registry.audit_declarations().await;
+        app.advance(SECOND);
+    }
+    let expected = ["registered", "changed", "removed"].map(|action| format!("application.{action} notes.example.org"));
+    assert_eq!(audited(&app, "application").await, expected);
+}
+
+#[tokio::test]
+async fn host_that_is_already_closed_does_not_prevent_a_reload() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({})).await.done();
+    let app = with_file(app, &[("wiki.example.org", "everyone")]);
+    let with_notes = file(&[("wiki.example.org", "everyone"), ("notes.example.org", "everyone")]);
+    app.portal.applications.reload(with_notes).await.expect("a reload");
+    assert_eq!(open(&carol, "https://notes.example.org/").await, ADMITTED);
+}
+
+#[tokio::test]
+async fn reload_during_an_outage_applies_at_once_and_is_audited_afterwards() {
+    let app = with_file(TestApp::open().await, &[("notes.example.org", "everyone")]);
+    let registry = &app.portal.applications;
+    let carol = member(&app, CAROL, &[]).await;
+    registry.audit_declarations().await;
+    app.advance(SECOND);
+    app.store.set_down(true);
+    registry.reload(file(&[])).await.expect("a reload");
+    app.store.set_down(false);
+    assert!(open(&carol, "https://notes.example.org/").await.is_err());
+    registry.retry_audit().await;
+    let expected = ["application.registered notes.example.org", "application.removed notes.example.org"];
+    assert_eq!(audited(&app, "application").await, expected);
+}
+
+#[tokio::test]
+async fn logout_waits_for_an_instance_that_has_its_application_in_a_file() {
+    let app = TestApp::open().await;
+    let not_reloaded = app.second_instance().await;
+    let forge = Client { id: "forge", level: 1, who: None };
+    register(&app, &[forge]).await;
+    let carol = member(&app, CAROL, &[]).await;
+    forge.redeem(&app, &forge.authorize(&carol).await.expect("a code")).await.expect("tokens");
+    app.portal.users.sign_out(&carol.context).await.done();
+    assert!(deliver_logouts(&not_reloaded).await.is_empty());
+    app.advance(SECOND * 10);
+    assert_eq!(deliver_logouts(&app).await.len(), 1);
+}

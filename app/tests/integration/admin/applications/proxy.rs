@@ -1,0 +1,174 @@
+//! Stored applications behind a reverse proxy: whom they admit, and which hosts they can have.
+
+use postern_app::admin::AdminRefusal;
+use postern_app::applications::{HostProblem, InvalidField};
+use postern_app::gate::{GateRefusal, PassState};
+use postern_core::rules::gate::Unmatched;
+use serde_json::json;
+
+use super::setup::{
+    ADMITTED, CAROL, NEEDS_LEVEL_2, NOT_LISTED, Outcome, WIKI, add, change_wiki, check, fields, group, member, open,
+    outcome, pass, portal, with_file,
+};
+use crate::harness::accounts::{BOB, MINUTE};
+use crate::harness::{ResultExt, TestApp};
+
+const NO_RULE: Outcome = Err(GateRefusal::Unmatched(Unmatched::NoRule));
+const NEEDS_SIGN_IN: Outcome = Err(GateRefusal::SignIn(PassState::Missing));
+
+fn wiki(path: &str) -> String {
+    format!("https://wiki.example.org{path}")
+}
+
+async fn request_as_stranger(app: &TestApp, method: &str, path: &str) -> Outcome {
+    outcome(check(app, method, &wiki(path), &[]).await)
+}
+
+#[tokio::test]
+async fn application_admits_its_people_at_its_level_on_its_hosts_until_it_is_removed() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &["staff"]).await;
+    let bob = member(&app, BOB, &[]).await;
+    let hosts = ["wiki.example.org", "files.example.org"];
+    add(&app, json!({ "hosts": hosts, "who": ["group:staff"], "level": 2 })).await.done();
+    assert_eq!(request_as_stranger(&app, "GET", "/").await, NEEDS_SIGN_IN);
+    assert_eq!(open(&bob, WIKI).await, NOT_LISTED);
+    assert_eq!(open(&carol, WIKI).await, NEEDS_LEVEL_2);
+    carol.enrol_totp().await;
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+    assert_eq!(open(&carol, "https://files.example.org/a").await, ADMITTED);
+    assert_eq!(open(&carol, "https://old.wiki.example.org/").await, NO_RULE);
+    app.portal.admin.remove_application("Wiki").await.done();
+    assert_eq!(open(&carol, WIKI).await, NO_RULE);
+}
+
+#[tokio::test]
+async fn leaving_the_group_ends_access_with_the_next_request() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &["staff"]).await;
+    add(&app, json!({ "who": ["group:staff"] })).await.done();
+    let pass = pass(&carol, WIKI).await.expect("a gate cookie");
+    app.portal.admin.remove_from_group(&CAROL, &group("staff")).await.done();
+    assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), NOT_LISTED);
+}
+
+#[tokio::test]
+async fn empty_or_missing_who_admits_nobody() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({ "who": [] })).await.done();
+    let without_who = fields(json!({ "name": "Files", "hosts": ["files.example.org"], "level": 1 }));
+    app.portal.admin.register_application(&without_who).await.done();
+    assert_eq!(open(&carol, WIKI).await, NOT_LISTED);
+    assert_eq!(open(&carol, "https://files.example.org/").await, NOT_LISTED);
+}
+
+#[tokio::test]
+async fn path_rule_follows_the_application_in_what_it_leaves_out() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &["staff"]).await;
+    let bob = member(&app, BOB, &[]).await;
+    let paths = json!([{ "path": "/admin", "level": 2 }, { "path": "/guests", "who": ["everyone"] }]);
+    add(&app, json!({ "who": ["group:staff"], "paths": paths })).await.done();
+    let outcomes = async |path: &str| [open(&carol, &wiki(path)).await, open(&bob, &wiki(path)).await];
+    assert_eq!(outcomes("/administrators").await, [ADMITTED, NOT_LISTED]);
+    assert_eq!(outcomes("/admin/users").await, [NEEDS_LEVEL_2, NOT_LISTED]);
+    assert_eq!(outcomes("/guests").await, [ADMITTED, ADMITTED]);
+
+    change_wiki(&app, json!({ "who": [BOB], "level": 2 })).await.done();
+    assert_eq!(outcomes("/admin/users").await, [NOT_LISTED, NEEDS_LEVEL_2]);
+    assert_eq!(outcomes("/guests").await, [NEEDS_LEVEL_2, NEEDS_LEVEL_2]);
+}
+
+#[tokio::test]
+async fn path_rule_can_need_a_fresh_factor() {
+    let app = portal().await;
+    let carol = member(&app, CAROL, &[]).await;
+    add(&app, json!({ "paths": [{ "path": "/admin", "fresh": 60 }] })).await.done();
+    assert_eq!(open(&carol, &wiki("/admin")).await, ADMITTED);
+    app.advance(MINUTE * 2);
+    assert_eq!(open(&carol, &wiki("/admin")).await.map_err(GateRefusal::name), Err("factor too old"));
+    assert_eq!(open(&carol, WIKI).await, ADMITTED);
+}
+
+#[tokio::test]
+async fn public_path_needs_no_sign_in_for_its_methods() {
+    let app = portal().await;
+    add(&app, json!({ "paths": [{ "path": "/assets", "public": true, "methods": ["GET"] }] })).await.done();
+    assert_eq!(request_as_stranger(&app, "GET", "/assets/logo.png").await, ADMITTED);
+    for (method, path) in [("POST", "/assets/logo.png"), ("GET", "/assets-old"), ("GET", "/assets/../admin")] {
+        assert_eq!(request_as_stranger(&app, method, path).await, NEEDS_SIGN_IN, "{method} {path}");
+    }
+}
+
+#[tokio::test]
+async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
+    let app = portal().await;
+    let root = json!({ "path": "/", "public": true });
+    let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RuleForAllPaths));
+    add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
+    assert_eq!(request_as_stranger(&app, "GET", "/news").await, ADMITTED);
+    assert_eq!(request_as_stranger(&app, "GET", "/news/../admin").await, NEEDS_SIGN_IN);
+    assert_eq!(open(&member(&app, BOB, &[]).await, &wiki("/admin")).await, NOT_LISTED);
+    assert_eq!(open(&member(&app, CAROL, &[]).await, &wiki("/admin")).await, ADMITTED);
+}
+
+#[tokio::test]
+async fn path_rule_that_would_never_apply_is_refused() {
+    let app = portal().await;
+    let paths = json!([{ "path": "/docs", "public": true }, { "path": "/docs/internal", "level": 2 }]);
+    let shadowed = InvalidField::ShadowedPath("/docs/internal".to_owned());
+    assert_eq!(add(&app, json!({ "paths": paths })).await.refusal(), AdminRefusal::InvalidApplication(shadowed));
+}
+
+#[tokio::test]
+async fn host_outside_the_cookie_domains_is_refused_with_the_name_of_that_setting() {
+    let app = portal().await;
+    for host in ["wiki.example.net", "notexample.org"] {
+        let message = add(&app, json!({ "hosts": ["wiki.example.org", host] })).await.refusal().message();
+        assert!(message.contains(host) && message.contains("gate.cookie_domains"), "{message}");
+    }
+    assert!(app.portal.admin.applications().await.done().is_empty());
+}
+
+#[tokio::test]
+async fn host_with_a_wildcard_is_refused() {
+    let app = portal().await;
+    let refusal = add(&app, json!({ "hosts": ["*.example.org"] })).await.refusal();
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::Hosts));
+}
+
+#[tokio::test]
+async fn host_of_another_application_a_file_or_the_portal_is_refused() {
+    let app = with_file(TestApp::open().await, &[("*.lab.example.org", "everyone")]);
+    add(&app, json!({})).await.done();
+    add(&app, json!({ "name": "Files", "hosts": ["files.example.org"] })).await.done();
+    for (host, problem) in [
+        ("FILES.example.org", HostProblem::Taken("Files".to_owned())),
+        ("notes.lab.example.org", HostProblem::InRulesFile),
+        ("door.example.org", HostProblem::OfPortal),
+    ] {
+        let expected = AdminRefusal::InvalidHost { host: host.to_lowercase(), problem };
+        assert_eq!(add(&app, json!({ "name": "Other", "hosts": [host] })).await.refusal(), expected);
+        assert_eq!(change_wiki(&app, json!({ "hosts": [host] })).await.refusal(), expected);
+    }
+}
+
+#[tokio::test]
+async fn of_two_applications_that_claim_a_host_at_once_only_one_gets_it() {
+    let app = portal().await;
+    let other = with_file(app.second_instance().await, &[]);
+    let (first, second) = tokio::join!(add(&app, json!({})), add(&other, json!({ "name": "Other" })));
+    assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
+}
+
+#[tokio::test]
+async fn restricted_path_cannot_follow_a_wider_one_that_is_public_for_some_methods() {
+    let app = portal().await;
+    let public = |path: &str, method: &str| json!({ "path": path, "public": true, "methods": [method] });
+    let refusal = add(&app, json!({ "paths": [public("/", "GET"), { "path": "/admin" }] })).await.refusal();
+    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned())));
+    let paths = json!([public("/", "OPTIONS"), { "path": "/admin" }, public("/api", "GET"), { "path": "/api" }]);
+    add(&app, json!({ "paths": paths })).await.done();
+}

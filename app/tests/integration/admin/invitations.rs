@@ -1,0 +1,211 @@
+//! Inviting people, and finding their accounts afterwards.
+
+use std::net::IpAddr;
+
+use postern_app::admin::{self, AccountQuery, InvitationReport};
+use postern_app::backend::Settings;
+use postern_app::ui::decode_text;
+use postern_core::model::{Language, Refusal};
+use postern_core::rules::sign_up::SignUp;
+
+use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp};
+use crate::identity::user_names::portal_with_domains;
+
+async fn closed_portal() -> TestApp {
+    TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await
+}
+
+async fn import(app: &TestApp, csv: &str) -> admin::Result<InvitationReport> {
+    app.portal.admin.import_invitations(csv, &["staff".parse().expect("a group")], Language::English).await
+}
+
+fn staff(count: usize) -> String {
+    (0..count).fold("address\n".to_owned(), |csv, number| csv + &format!("person{number}@example.org\n"))
+}
+
+/// Returns the user names of all matching accounts, newest first.
+async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<String> {
+    let [search, group, status] = [search, group, status].map(|text| Some(text.to_owned()));
+    let query = AccountQuery { search, group, status, ..AccountQuery::default() };
+    let mut names = Vec::new();
+    let mut cursor = None;
+    loop {
+        let page = app.portal.admin.accounts(&query, cursor).await.done();
+        names.extend(page.items.into_iter().map(|account| account.user_name));
+        let Some(next) = page.next else { return names };
+        cursor = Some(next);
+    }
+}
+
+#[tokio::test]
+async fn invitation_gives_the_account_its_names_and_groups() {
+    let app = closed_portal().await;
+    import(&app, &format!("address,name,username,groups\n{ADA},Ada Lovelace,countess,finance\n{BOB},,,")).await.done();
+    email_account(&app).await;
+    let ada = app.portal.admin.account(&"countess").await.done();
+    assert_eq!(ada.display_name.as_deref(), Some("Ada Lovelace"));
+    assert_eq!(ada.groups.iter().map(ToString::to_string).collect::<Vec<_>>(), ["finance", "staff"]);
+    let open = app.portal.admin.invitations(None).await.done().items;
+    assert_eq!(open.iter().map(|it| &it.address.address).collect::<Vec<_>>(), [BOB]);
+
+    let bob = BOB.parse().expect("an address");
+    assert_eq!(app.portal.admin.resend_invitation(&bob).await.done().groups.len(), 1);
+    let report = app.portal.admin.import_invitations(BOB, &[], Language::English).await.done();
+    assert!(report.describe(1).ends_with("\nGroups removed from earlier invitations: staff (1)"), "{report:?}");
+    assert_eq!(app.portal.admin.invitations(None).await.done().items[0].groups, [], "an import corrects the groups");
+
+    app.portal.admin.revoke_invitation(&bob).await.done();
+    assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
+    assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::InvitationExpired);
+}
+
+#[tokio::test]
+async fn file_with_bad_rows_names_them_and_invites_nobody() {
+    let app = closed_portal().await;
+    let details =
+        import(&app, &format!("address,username\n{ADA},\nnobody,\n{BOB},Not Valid")).await.refusal().details();
+    assert!(details[0].starts_with("Line 3") && details[0].contains("address"), "{details:?}");
+    assert!(details[1].starts_with("Line 4") && details[1].contains("username"), "{details:?}");
+    assert!(app.emails().await.is_empty());
+    assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
+}
+
+#[tokio::test]
+async fn repeated_address_or_user_name_is_quoted_with_its_first_line() {
+    let app = closed_portal().await;
+    let file = "email,username\nada@example.org,countess\nAda@example.org,\nbob@example.org,countess";
+    let expected =
+        ["Line 3: “ada@example.org” is already listed (Line 2).", "Line 4: “countess” is already listed (Line 2)."];
+    assert_eq!(import(&app, file).await.refusal().details(), expected);
+}
+
+#[tokio::test]
+async fn preview_marks_external_addresses_only_if_domains_are_configured() {
+    let file = "ada@example.org\nbob+work@example.org\neve@exmaple.org";
+    for (domains, expected) in [(&["example.org"][..], [false, false, true]), (&[], [false; 3])] {
+        let app = portal_with_domains(domains).await;
+        let preview = app.portal.admin.preview_import(file, &[], Language::English).await.done();
+        assert_eq!(preview.people.iter().map(|person| person.is_external).collect::<Vec<_>>(), expected);
+    }
+}
+
+/// Returns the address and the name of each open invitation.
+async fn invited(app: &TestApp) -> Vec<String> {
+    let invitations = app.portal.admin.invitations(None).await.done().items.into_iter();
+    invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
+}
+
+#[tokio::test]
+async fn directory_export_invites_active_people_and_lists_what_it_leaves_out() {
+    for (file, ignored) in [
+        (&include_bytes!("people_files/google.csv")[..], "Last Sign In [READ ONLY], Email Usage [READ ONLY]"),
+        (include_bytes!("people_files/entra.csv"), "userPrincipalName, id, userType, jobTitle, department"),
+    ] {
+        let app = closed_portal().await;
+        let summary = import(&app, &decode_text(file)).await.done().describe(usize::MAX);
+        assert_eq!(invited(&app).await, ["ada@example.org Ada Lovelace"]);
+        let expected = [
+            "Invited: 1. Inactive or without an address: 1.",
+            "Groups given: staff (1)",
+            "New groups, which were created: staff",
+            &format!("Ignored columns: {ignored}"),
+            "bruno@example.org: Skipped, because the file marks the person as suspended or disabled.",
+        ];
+        assert_eq!(summary.lines().collect::<Vec<_>>(), expected);
+    }
+}
+
+#[tokio::test]
+async fn summary_names_people_with_an_account_and_says_when_it_is_cut() {
+    let app = TestApp::open().await;
+    email_account(&app).await;
+    app.visitor().await.sign_in(BOB).await;
+    let summary = import(&app, &format!("{BOB}\n{ADA}")).await.done().describe(1);
+    assert!(summary.contains(&format!("\n{BOB}: Skipped")) && summary.ends_with("\nand 1 more"), "{summary}");
+}
+
+#[tokio::test]
+async fn excel_file_with_a_separator_line_or_in_utf_16_is_read() {
+    for (file, expected) in [
+        (&include_bytes!("people_files/sep.csv")[..], "ada@example.org Ada Lovelace"),
+        (include_bytes!("people_files/excel-unicode.txt"), "juergen@example.org J\u{fc}rgen M\u{fc}ller"),
+    ] {
+        let app = closed_portal().await;
+        import(&app, &decode_text(file)).await.done();
+        assert_eq!(invited(&app).await, [expected]);
+    }
+}
+
+#[tokio::test]
+async fn file_that_would_change_a_name_or_split_a_group_invites_nobody() {
+    let app = closed_portal().await;
+    for (file, expected) in [
+        (&include_bytes!("people_files/excel-ansi.csv")[..], "Line 2: The text is not UTF-8"),
+        (include_bytes!("people_files/groups.csv"), "Line 2: “Former Admins” is not a group name."),
+        (b"email,groups\nbruno@example.org,Former Admins", "Line 2: “Former Admins” is not a group name."),
+    ] {
+        let details = import(&app, &decode_text(file)).await.refusal().details();
+        assert!(details[0].starts_with(expected), "{details:?}");
+    }
+    assert!(invited(&app).await.is_empty());
+}
+
+#[tokio::test]
+async fn repeating_an_import_completes_it_wherever_it_was_interrupted() {
+    for calls in 0.. {
+        let app = closed_portal().await;
+        app.store.fail_after(calls);
+        let is_complete = import(&app, &staff(2)).await.is_ok();
+        app.store.set_down(false);
+        let report = import(&app, &staff(2)).await.done();
+        assert_eq!(report.invited + report.already_invited, 2);
+        let emails = app.emails().await;
+        for address in staff(2).lines().skip(1) {
+            assert!(emails.iter().any(|email| email.to.to_string() == address), "{address} after {calls} calls");
+        }
+        if is_complete {
+            assert_eq!((report.invited, emails.len()), (0, 2));
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn two_hundred_invited_people_get_in_from_one_address_and_strangers_learn_nothing() {
+    let app = closed_portal().await;
+    let office = IpAddr::from([192, 0, 2, 7]);
+    import(&app, &staff(201)).await.done();
+    for address in staff(200).lines().skip(1) {
+        app.visitor_from(office).await.sign_in(address).await;
+        app.advance(HOUR / 250);
+    }
+    let sent = app.emails().await.len();
+    let stranger = app.visitor_from(office).await.request_sign_in("eve@example.org").await.done();
+    assert_eq!(app.emails().await.len(), sent, "the network's limit still applies to others");
+    let invited = app.visitor_from(office).await.request_sign_in("person200@example.org").await.done();
+    assert_eq!(app.emails().await.len(), sent + 1);
+    app.visitor_from(office).await.sign_in("person0@example.org").await;
+    assert!(stranger.is_for_known_addresses_only && invited.is_for_known_addresses_only);
+    assert_eq!((stranger.expires_at, stranger.resend_at), (invited.expires_at, invited.resend_at));
+
+    assert_eq!(find(&app, "", "staff", "not-enrolled").await.len(), 200);
+    assert_eq!(find(&app, "", "staff", "invited").await, ["person200"]);
+}
+
+#[tokio::test]
+async fn accounts_are_found_by_name_status_and_former_address() {
+    let app = portal_with_domains(&["example.org", "example.net"]).await;
+    let (ada, _) = with_totp(&app).await;
+    app.visitor().await.sign_in(BOB).await;
+    ada.change_address("private@example.net").await;
+    app.portal.admin.set_display_name(&BOB, "Robert Tables").await.done();
+    let view = app.portal.admin.account(&ADA).await.done();
+    assert_eq!((&*view.user_name, &view.former_addresses[..]), ("ada.byron", &[ADA.to_owned()][..]));
+    for search in [ADA, "private@example.net", "ada.byron", "priv", &view.id] {
+        assert_eq!(find(&app, search, "", "").await, ["ada.byron"], "{search}");
+    }
+    assert_eq!(find(&app, "tab rob", "", "").await, ["bob"]);
+    assert_eq!(find(&app, "", "", "not-enrolled").await, ["bob"]);
+    assert!(!app.store.contains_bytes(b"robert") && !app.store.contains_bytes(b"ada.byron"));
+}

@@ -1,0 +1,14 @@
+//! What operators do: people, roles, applications, email and diagnosis.
+
+mod applications;
+mod authentication;
+mod bulk_actions;
+mod diagnosis;
+mod email;
+mod invitations;
+mod issuers;
+mod leavers;
+mod people;
+pub mod roles;
+pub mod setup_link;
+pub mod support;

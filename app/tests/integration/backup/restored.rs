@@ -1,0 +1,386 @@
+//! Restoring a backup must not undo later revocations and deletions.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_app::admin::AccountSummary;
+use postern_app::applications::{Declarations, GateSettings};
+use postern_app::backend::Settings;
+use postern_app::gate::AppPasswordRequest;
+use postern_app::maintenance::{RestoreReport, Snapshot};
+use postern_app::sign_in::SignInOutcome;
+use postern_app::users::Invitee;
+use postern_app::vault::Vaults;
+use postern_core::engine::records;
+use postern_core::factor::hotp;
+use postern_core::model::{Language, Secret, SessionContext, User};
+use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
+use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
+use postern_core::seal::Sealer;
+use postern_core::testing::{MemoryStore, SeededEntropy};
+
+use crate::harness::operator::{ADA, BrowserSession, TestApp, address};
+use crate::harness::restore::{back_up, restore_over};
+use crate::vault::setup as vault_app;
+
+const BOB: &str = "bob@example.org";
+const EVE: &str = "eve@example.org";
+
+async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
+    let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
+    // Listing the master key twice changes the RNG seed, which avoids ID collisions with `app`.
+    let restored = app.over(store, &[1, 1]).await.expect("startup");
+    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    (restored, report)
+}
+
+async fn backup(app: &TestApp) -> Snapshot {
+    back_up(&app.portal, app.now()).await
+}
+
+/// Returns all accounts, without their sessions.
+async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
+    let mut summaries = crate::admin::support::accounts(app).await;
+    summaries.sort_by_key(|summary| summary.address.address.clone());
+    summaries.into_iter().map(|summary| AccountSummary { sessions: 0, ..summary }).collect()
+}
+
+fn user_key(person: &BrowserSession<'_>) -> Key {
+    postern_app::users::tables::user(person.context.session.user).untyped()
+}
+
+async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
+    let record = app.store.load(key, app.now()).await.expect("a store").expect("a record");
+    let user: User = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a user");
+    user.factors.iter().map(|factor| factor.state.expose().clone()).collect()
+}
+
+/// Takes a backup, then removes a factor, a group membership and an account, enrols a factor and creates an account.
+/// Returns the modified application and the backup.
+async fn changed_after_backup() -> (TestApp, Snapshot) {
+    let app = TestApp::open().await;
+    let admins = "admins".parse().expect("a group");
+    app.account(ADA).await.enrol_totp().await;
+    app.portal.admin.add_to_group(&address(ADA), &admins).await.expect("done");
+    let bob = app.account(BOB).await;
+    app.account(EVE).await;
+    let backup = backup(&app).await;
+    app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
+    app.portal.admin.remove_from_group(&address(ADA), &admins).await.expect("done");
+    app.portal.admin.delete_account(&address(EVE)).await.expect("done");
+    bob.enrol_totp().await;
+    app.account("new@example.org").await.enrol_totp().await;
+    (app, backup)
+}
+
+async fn create_app_password(app: &TestApp, context: &SessionContext) {
+    let wiki = HostPattern::parse("wiki.example.org").expect("a host");
+    let access = Access::Restricted(Requirement::level(1));
+    let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
+    let gate = GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() };
+    app.portal.applications.declare(Declarations { gate, applications: Vec::new() });
+    let state = app.portal.users.load_session_state(context).await.expect("a session");
+    let hosts = ["wiki.example.org".to_owned()];
+    let access = AppPasswordRequest { name: "Calendar", hosts: &hosts, has_highest_level: false, ttl: None };
+    app.portal.gate.create_app_password(context, &state, access).await.expect("an app password");
+}
+
+#[tokio::test]
+async fn restored_account_has_its_factors_and_no_sessions() {
+    let app = TestApp::open().await;
+    let ada = app.account(ADA).await;
+    ada.enrol_totp().await;
+    let visitor = app.person().await;
+    create_app_password(&app, &ada.context).await;
+    let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
+    let account = restored.portal.admin.account(&address(ADA)).await.expect("an account");
+    assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
+    assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
+    assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
+    assert!(restored.portal.users.touch_session(&ada.context).await.is_err(), "the old session does not open it");
+    drop(visitor);
+}
+
+#[tokio::test]
+async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
+    let app = TestApp::open().await;
+    app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
+    let email = app.email().await;
+    let ticket = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
+    let before = backup(&app).await;
+    app.portal.sign_in.accept_invitation(&app.person().await.context, ticket).await.expect("a session");
+    let (restored, _) = restore(&app, &before, Arc::default()).await;
+    assert!(restored.portal.sign_in.read_invitation(ticket).await.is_err());
+    restored.account(ADA).await;
+}
+
+#[tokio::test]
+async fn restore_invalidates_recovery_links() {
+    let app = TestApp::open().await;
+    app.account(ADA).await.enrol_totp().await;
+    let link = app.portal.admin.issue_recovery_link(&address(ADA)).await.expect("a link");
+    let (_, ticket) = link.url.expose().split_once("ticket=").expect("a ticket");
+    assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
+    assert!(restored.portal.sign_in.read_recovery_link(ticket).await.is_err());
+}
+
+#[tokio::test]
+async fn restore_rebuilds_missing_email_index_entry() {
+    let app = TestApp::open().await;
+    app.account(ADA).await;
+    let mut backup = backup(&app).await;
+    backup.values.retain(|value| value.key.name() != "account-of-address");
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+    assert!(restored.portal.admin.account(&address(ADA)).await.is_ok());
+}
+
+#[tokio::test]
+async fn restore_keeps_newer_account_records_and_notifies_owners() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    let expected = accounts(&app).await;
+    let activity = app.portal.admin.account(&address(ADA)).await.expect("an account").activity;
+    let (restored, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, expected);
+    assert_eq!(restored.portal.admin.account(&address(ADA)).await.expect("an account").activity, activity);
+    assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
+    let emails = restored.emails().await;
+    assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
+    for name in [BOB, "new@example.org"] {
+        assert!(
+            matches!(restored.person().await.sign_in(name).await, Ok(SignInOutcome::SecondFactorRequired(_))),
+            "{name}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
+    let app = TestApp::open().await;
+    for name in [ADA, BOB, EVE, "left-earlier@example.org", "moved@example.org"] {
+        app.account(name).await;
+    }
+    app.portal.admin.disable(&address("left-earlier@example.org")).await.expect("done");
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
+    let admin = &restored.portal.admin;
+    admin.disable(&address(BOB)).await.expect("done");
+    admin.delete_account(&address(EVE)).await.expect("done");
+    admin.set_address(&address("moved@example.org"), &address("new@example.org")).await.expect("done");
+    let mut emails = restored.emails().await;
+    emails.retain(|email| email.text.expose().contains("from a backup"));
+    let mut recipients: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
+    recipients.sort();
+    assert_eq!(recipients, [ADA, "new@example.org"]);
+}
+
+#[tokio::test]
+async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_revocations() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    let expected = accounts(&app).await;
+    let before = app.store.snapshot();
+    for calls in 0.. {
+        let failing = MemoryStore::default();
+        let recovered = Arc::new(MemoryStore::default());
+        failing.restore_snapshot(&before);
+        failing.fail_after(calls);
+        let outcome = restore_over(&failing, &backup, app.now()).await;
+        recovered.restore_snapshot(&failing.snapshot());
+        let (restored, _) = restore(&app, &backup, recovered).await;
+        assert_eq!(accounts(&restored).await, expected, "interrupted after {calls} calls");
+        if outcome.is_ok() {
+            assert!(calls > 10, "{calls}");
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
+    let app = TestApp::open().await;
+    let ada = app.account(ADA).await;
+    let bob = app.account(BOB).await;
+    app.account(EVE).await;
+    let backup = backup(&app).await;
+    let expected = accounts(&app).await;
+    let damage = Write::new(user_key(&ada), Expect::Anything, vec![0; 99], None);
+    app.store.write(damage, app.now()).await.expect("a store");
+    app.store.delete(&user_key(&bob), Expect::Anything, app.now()).await.expect("a store");
+    let (restored, mut report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, expected);
+    report.accounts_from_backup.sort_by_key(ToString::to_string);
+    assert_eq!(report.accounts_from_backup, [address(ADA), address(BOB)]);
+}
+
+#[tokio::test]
+async fn used_invitation_and_expired_account_are_not_restored() {
+    let month = Duration::from_hours(30 * 24);
+    let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
+    let ada = app.account(ADA).await;
+    app.portal.admin.invite(Invitee::new(address(BOB), Language::English)).await.expect("an invitation");
+    let backup = backup(&app).await;
+    ada.enrol_totp().await;
+    app.account(BOB).await;
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert!(restored.portal.admin.invitations(None).await.expect("a page").items.is_empty());
+    for _ in 0..2 {
+        app.portal.upkeep.delete_unused_accounts().await.expect("a store");
+        app.advance(month);
+    }
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, []);
+}
+
+#[tokio::test]
+async fn restore_is_rejected_if_store_is_older_than_backup() {
+    let (app, first) = Box::pin(changed_after_backup()).await;
+    let (standby, _) = restore(&app, &first, Arc::default()).await;
+    let rejected = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
+    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
+}
+
+#[tokio::test]
+async fn restore_is_rejected_if_wiped_store_has_new_account() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    app.store.restore_snapshot(&MemoryStore::default().snapshot());
+    app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
+    app.account(ADA).await;
+    let rejected = restore_over(&*app.store, &backup, app.now()).await;
+    assert_eq!(rejected.expect_err("a refusal").0, "the store has diverged");
+}
+
+#[tokio::test]
+async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    for calls in 0.. {
+        let failing = MemoryStore::default();
+        let recovered = Arc::new(MemoryStore::default());
+        failing.fail_after(calls);
+        if restore_over(&failing, &backup, app.now()).await.is_ok() {
+            break;
+        }
+        recovered.restore_snapshot(&failing.snapshot());
+        let (restored, _) = restore(&app, &backup, recovered).await;
+        assert_eq!(accounts(&restored).await.len(), 3, "interrupted after {calls} calls");
+    }
+}
+
+#[tokio::test]
+async fn restore_is_rejected_if_store_diverged_before_backup_position() {
+    for (branched_at, is_restorable) in [(9, false), (10, true)] {
+        let (app, backup) = Box::pin(changed_after_backup()).await;
+        app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
+        app.portal.maintenance.add_checkpoint(Some(99)).await;
+        let backup = Snapshot { position: Some(10), ..backup };
+        assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), is_restorable);
+    }
+}
+
+#[tokio::test]
+async fn restore_drops_account_that_backup_marks_as_deleted() {
+    let app = TestApp::open().await;
+    let key = user_key(&app.account(ADA).await);
+    let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
+    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
+    let backup = backup(&app).await;
+    app.store.write(Write::new(key, Expect::Anything, record.value, None), app.now()).await.expect("a store");
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, []);
+}
+
+#[tokio::test]
+async fn restore_over_newer_format_store_preserves_only_deletions() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
+    app.store.write(upgrade, app.now()).await.expect("a store");
+    let (restored, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
+    assert!(restored.portal.admin.account(&address(EVE)).await.is_err());
+}
+
+#[tokio::test]
+async fn migration_backup_preserves_all_credentials_only_if_under_a_day_old() {
+    let app = TestApp::open().await;
+    let ada = app.account(ADA).await;
+    ada.enrol_totp().await;
+    app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
+    create_app_password(&app, &ada.context).await;
+    app.portal.hotp.begin_enrolment(&ada.context, hotp::Setting::default(), None).await.expect("an enrolment");
+    let key = user_key(&ada);
+    let backup = Snapshot { is_move: true, ..backup(&app).await };
+    let (moved, _) = restore(&app, &backup, Arc::default()).await;
+    assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
+    assert_eq!(accounts(&moved).await[0].app_passwords, 1);
+    assert!(moved.emails().await.is_empty());
+
+    app.advance(Duration::from_hours(24));
+    let (late, _) = restore(&app, &backup, Arc::default()).await;
+    assert_ne!(factor_states(&late, &key).await, factor_states(&app, &key).await);
+    assert_eq!(accounts(&late).await[0].app_passwords, 0);
+}
+
+#[tokio::test]
+async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
+    let app = TestApp::open().await;
+    let vault = Key::new("slot", "vault");
+    let sealed = Sealer::with_key(&Secret::new([1; 32])).seal(&vault, b"entries", &SeededEntropy::new(1));
+    app.store.write(Write::new(vault.clone(), Expect::Absent, sealed, None), app.now()).await.expect("a store");
+    let earlier = backup(&app).await;
+    app.store.delete(&vault, Expect::Anything, app.now()).await.expect("a store");
+    app.account(ADA).await;
+    let mut later = backup(&app).await;
+    later.take_vaults_from(earlier);
+    for store in [Arc::default(), app.store.clone()] {
+        let (restored, _) = restore(&app, &later, store).await;
+        assert!(restored.store.keys(app.now()).contains(&vault));
+        assert_eq!(accounts(&restored).await.len(), 1);
+    }
+}
+
+#[tokio::test]
+async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
+    let app = TestApp::open().await;
+    let vaults = Vaults::new(app.portal.backend.clone());
+    let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
+    let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
+    vaults.add("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    vaults.add("changed", &["a", "b"]).await;
+    vaults.add("deleted", &["a"]).await;
+    let backup = backup(&app).await;
+    vaults.add("damaged", &["a"]).await;
+    vaults.remove("changed", &["a"]).await;
+    vaults.remove("deleted", &["a"]).await;
+    vaults.add("new", &["c"]).await;
+    let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
+    app.store.delete(&page, Expect::Anything, app.now()).await.expect("a store");
+    let (_, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!((report.vaults_from_newer_store, report.vaults_from_backup), (2, 1));
+    assert_eq!(vaults.list("damaged").await.expect("a vault"), long);
+    assert_eq!(vaults.list("changed").await.expect("a vault"), ["b"]);
+    assert_eq!(vaults.list("new").await.expect("a vault"), ["c"]);
+    assert!(vaults.list("deleted").await.is_err());
+}
+
+#[tokio::test]
+async fn backup_of_wiped_store_fails_until_restore() {
+    let (app, backup) = Box::pin(changed_after_backup()).await;
+    app.store.restore_snapshot(&MemoryStore::default().snapshot());
+    assert!(app.portal.maintenance.backup().await.is_err());
+    app.advance(Duration::from_hours(1));
+    let command = app.over(app.store.clone(), &[1]).await.expect("startup");
+    assert!(command.portal.maintenance.backup().await.is_err());
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert!(restored.portal.maintenance.backup().await.is_ok());
+}
+
+#[tokio::test]
+async fn backup_contains_accounts_but_no_visitors() {
+    let app = TestApp::with(Settings::default()).await;
+    app.account(ADA).await;
+    app.person().await.enrol_totp().await;
+    let backup = backup(&app).await;
+    let count = |name: &str| backup.values.iter().filter(|value| value.key.name() == name).count();
+    assert_eq!((count("user"), count("account-of-address")), (1, 1));
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+    assert_eq!(accounts(&restored).await, accounts(&app).await);
+}

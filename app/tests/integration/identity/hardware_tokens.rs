@@ -1,0 +1,223 @@
+//! Hardware tokens: key files from `python-pskc`, and codes from `oathtool`.
+
+use std::process::Command;
+
+use postern_app::admin::{self, AdminRefusal, TokenFilter, TokenImportReport};
+use postern_core::engine::Result;
+use postern_core::model::{FactorId, Refusal, Secret};
+
+use crate::harness::accounts::{BOB, MINUTE, email_account, hotp, totp};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, code};
+
+/// The seed of `TK0002` in the key files.
+const FILE_SEED: &str = "313233343536373839303132333435363738393031323334";
+const SEED: &str = "3132333435363738393031323334353637383930";
+const PLAIN: &str = include_str!("key_files/plain.pskc");
+const WITH_PASSWORD: &str = include_str!("key_files/password.pskc");
+
+fn oathtool(args: &[&str]) -> String {
+    let output = Command::new("oathtool").args(args).output().expect("this test needs the program oathtool");
+    String::from_utf8(output.stdout).expect("digits").trim().to_owned()
+}
+
+fn hotp_code(counter: u64) -> String {
+    oathtool(&["--hotp", &format!("--counter={counter}"), FILE_SEED])
+}
+
+/// Returns the code of a 60-second token whose clock is `steps` ahead.
+fn totp_code(app: &TestApp, steps: u32) -> String {
+    oathtool(&["--totp", "--time-step-size=60s", &format!("--now=@{}", (app.now() + MINUTE * steps).unix_secs()), SEED])
+}
+
+async fn import(app: &TestApp, file: &str, password: &str) -> admin::Result<TokenImportReport> {
+    app.portal.admin.import_tokens(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
+}
+
+async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<FactorId> {
+    user.app.portal.hardware_tokens.confirm(&user.context, serial, &code(first), &code(second)).await
+}
+
+#[tokio::test]
+async fn plain_and_encrypted_key_files_give_a_working_token() {
+    let key = |bytes: u8| data_encoding::HEXLOWER.encode(&(0..bytes).collect::<Vec<_>>());
+    for (file, password) in [
+        (PLAIN, String::new()),
+        (WITH_PASSWORD, "qwerty".to_owned()),
+        (include_str!("key_files/aes256-cbc.pskc"), key(32)),
+        (include_str!("key_files/kw-aes128.pskc"), key(16)),
+    ] {
+        let app = TestApp::open().await;
+        let ada = email_account(&app).await;
+        let report = import(&app, file, &password).await.done();
+        assert_eq!((report.imported, report.skipped.len()), (1, 1));
+        app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+        confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
+        app.advance(MINUTE);
+        app.visitor().await.sign_in_with(ADA, &hotp(&hotp_code(5))).await;
+        assert!(!app.store.contains_bytes(b"12345678901234567890"));
+    }
+}
+
+#[tokio::test]
+async fn wrong_password_or_damaged_file_imports_nothing() {
+    let app = TestApp::open().await;
+    let without_mac = WITH_PASSWORD.replace("ValueMAC", "Other");
+    let with_doctype = PLAIN.replacen("?>", "?><!DOCTYPE x [<!ENTITY e \"e\">]>", 1);
+    for (file, password, reason) in [
+        (WITH_PASSWORD, "", "is encrypted"),
+        (WITH_PASSWORD, "azerty", "is wrong"),
+        (&without_mac, "qwerty", "ValueMAC"),
+        (&with_doctype, "", "document type"),
+        (include_str!("key_files/rounded-serial.csv"), "", "A spreadsheet has rounded the serial number"),
+        (&format!("A,{SEED}\nB,{SEED}"), "", "same"),
+    ] {
+        let details = import(&app, file, password).await.refusal().details();
+        assert!(details[0].contains(reason), "{details:?}");
+    }
+    assert_eq!(app.portal.admin.hardware_tokens(None).await.done().items, []);
+}
+
+#[tokio::test]
+async fn files_of_privacyidea_and_yubico_give_a_working_token() {
+    let app = TestApp::open().await;
+    let sha256_seed = "3132333435363738393031323334353637383930313233343536373839303132";
+    let sha256_code =
+        |at: u64| oathtool(&["--totp=sha256", &format!("--now=@{}", app.now().unix_secs() + at), sha256_seed]);
+    // RFC 4226 Appendix D.
+    let hotp_codes = ["755224", "287082"].map(str::to_owned);
+    for (file, serial, [first, second]) in [
+        (include_str!("key_files/sha256.csv"), "TK256", &[sha256_code(0), sha256_code(30)]),
+        (include_str!("key_files/no-type.csv"), "TK2", &hotp_codes),
+        (include_str!("key_files/comment.csv"), "TK3", &hotp_codes),
+        (include_str!("key_files/yubikey.csv"), "7654321", &hotp_codes),
+    ] {
+        let app = TestApp::open().await;
+        let ada = email_account(&app).await;
+        assert_eq!(import(&app, file, "").await.done().imported, 1);
+        app.portal.admin.assign_token(serial, Some(&ADA)).await.done();
+        confirm(&ada, serial, first, second).await.done();
+    }
+}
+
+#[tokio::test]
+async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_others() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let wrong = format!("TK1,{SEED},totp");
+    let right = format!("TK1,{SEED},hotp");
+    import(&app, &wrong, "").await.done();
+    assert_eq!(import(&app, &right, "").await.done().imported, 1);
+    app.portal.admin.assign_token("TK1", Some(&ADA)).await.done();
+    confirm(&ada, "TK1", "755224", "287082").await.done();
+    app.portal.admin.assign_token("TK1", None).await.done();
+    let details = import(&app, &wrong, "").await.refusal().details();
+    assert!(details[0].contains("another type"), "{details:?}");
+}
+
+#[tokio::test]
+async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
+    import(&app, PLAIN, "").await.done();
+    assert_eq!(app.portal.admin.assign_token("TK9", Some(&ADA)).await.refusal(), AdminRefusal::NoHardwareToken);
+    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    assert_eq!(confirm(&bob, "TK0002", &hotp_code(3), &hotp_code(4)).await.refusal(), Refusal::NotEnrolled);
+    for (first, second) in [(3, 5), (1, 2)] {
+        let refusal = confirm(&ada, "TK0002", &hotp_code(first), &hotp_code(second)).await.refusal();
+        assert!(matches!(refusal, Refusal::Wrong { .. }), "{refusal:?}");
+    }
+    confirm(&ada, "TK0002", &hotp_code(40), &hotp_code(41)).await.done();
+}
+
+#[tokio::test]
+async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
+    import(&app, PLAIN, "").await.done();
+    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
+    app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
+    assert_eq!(import(&app, PLAIN, "").await.done().already_known, 1);
+    app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
+    assert_eq!(app.portal.admin.account(&ADA).await.done().factors, []);
+    assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
+    confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
+
+    app.portal.admin.delete_account(&BOB).await.done();
+    app.advance(MINUTE);
+    let grace = app.visitor().await.sign_in("grace@example.org").await;
+    app.portal.admin.assign_token("TK0002", Some(&"grace")).await.done();
+    assert!(matches!(confirm(&grace, "TK0002", &hotp_code(6), &hotp_code(7)).await.refusal(), Refusal::Wrong { .. }));
+}
+
+#[tokio::test]
+async fn used_codes_stay_used_after_the_user_deletes_their_account() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
+    import(&app, PLAIN, "").await.done();
+    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
+    app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
+    app.portal.accounts.delete(&ada.context, ADA, false).await.done();
+    app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
+    assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
+    confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
+}
+
+#[tokio::test]
+async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let ada = email_account(&app).await;
+    let file = format!("TK1,{SEED},hotp\nTK2,{FILE_SEED},hotp");
+    import(&app, &file, "").await.done();
+    admin.assign_token("TK1", Some(&ADA)).await.done();
+    confirm(&ada, "TK1", "755224", "287082").await.done();
+    assert_eq!(admin.delete_hardware_token("TK1").await.refusal(), AdminRefusal::HardwareTokenAssigned);
+    admin.take_back_token("TK1", &ADA).await.done();
+    for serial in ["TK1", "TK2"] {
+        admin.delete_hardware_token(serial).await.done();
+    }
+    assert_eq!(admin.hardware_tokens(None).await.done().items, []);
+
+    let report = import(&app, &file, "").await.done();
+    assert_eq!((report.imported, report.skipped.len()), (1, 1));
+    assert_eq!(admin.hardware_token("TK1").await.refusal(), AdminRefusal::NoHardwareToken);
+    assert_eq!(import(&app, &format!("TK3,{SEED},hotp"), "").await.done().imported, 0);
+}
+
+#[tokio::test]
+async fn search_reads_past_pages_without_a_match_and_continues_where_it_stopped() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    email_account(&app).await;
+    let rows: Vec<_> = (100..350).map(|number| format!("TK{number},{number:040},hotp")).collect();
+    import(&app, &rows.join("\n"), "").await.done();
+    admin.assign_token("TK100", Some(&ADA)).await.done();
+
+    let found = admin.find_tokens(&TokenFilter { search: "k349".into(), is_assigned: None }, None).await.done();
+    assert_eq!((found.items.len(), found.next), (1, None));
+    let free = TokenFilter { is_assigned: Some(false), ..TokenFilter::default() };
+    let first = admin.find_tokens(&free, None).await.done();
+    assert_eq!((first.items.len(), first.items[0].serial.as_str()), (100, "TK101"));
+    assert_eq!(admin.find_tokens(&free, first.next).await.done().items[0].serial, "TK201");
+}
+
+#[tokio::test]
+async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    import(&app, &format!("serial,seed,type,digits,period\nTK0001,{SEED},totp,6,60"), "").await.done();
+    app.portal.admin.assign_token("TK0001", Some(&ADA)).await.done();
+    confirm(&ada, "TK0001", &totp_code(&app, 6), &totp_code(&app, 7)).await.done();
+    let step_up = async |steps| app.portal.sign_in.step_up(&ada.context, &totp(&totp_code(&app, steps))).await;
+    for steps in [7, 8, 9] {
+        app.advance(MINUTE);
+        step_up(steps).await.done();
+    }
+    app.advance(MINUTE);
+    assert!(matches!(step_up(11).await.refusal(), Refusal::Wrong { .. }), "the window stays narrow");
+}

@@ -1,0 +1,15 @@
+//! Accounts and visits in the store, the audit log, notifications and hardware tokens.
+
+mod assurance;
+mod audit_log;
+mod commits;
+mod digest;
+mod dump;
+mod hardware_tokens;
+mod logs;
+mod network_windows;
+mod notifications;
+mod outage;
+mod store_failures;
+pub mod user_names;
+mod visits;

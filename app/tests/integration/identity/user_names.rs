@@ -1,0 +1,94 @@
+//! Who gets a short user name, and who may choose one.
+
+use postern_app::admin::{AdminRefusal, AdminService};
+use postern_app::backend::Settings;
+use postern_app::users::Invitee;
+use postern_core::model::{Language, Role};
+use postern_core::rules::sign_up::{AllowListEntry, SignUp};
+
+use crate::admin::roles::operator;
+use crate::harness::accounts::BOB;
+use crate::harness::{ADA, ResultExt, TestApp};
+
+const GRACE: &str = "grace@elsewhere.test";
+
+fn entries(texts: &[&str]) -> Vec<AllowListEntry> {
+    texts.iter().map(|text| AllowListEntry::parse(text).expect(text)).collect()
+}
+
+/// Starts a portal with open sign-up, whose organisation has these email domains.
+pub async fn portal_with_domains(domains: &[&str]) -> TestApp {
+    TestApp::with(Settings { domains: entries(domains), ..Settings::default() }).await
+}
+
+/// Signs up and returns the user name.
+async fn sign_up(app: &TestApp, address: &str) -> String {
+    app.visitor().await.sign_in(address).await;
+    app.portal.admin.account(&address).await.done().user_name
+}
+
+fn is_random(name: &str) -> bool {
+    name.strip_prefix("user-").is_some_and(|digits| digits.len() == 12)
+}
+
+fn invitee(address: &str) -> Invitee {
+    Invitee::new(address.parse().expect("an address"), Language::English)
+}
+
+async fn help_desk(app: &TestApp) -> AdminService {
+    operator(app, ADA, Role::HelpDesk).await.0.as_operator().await.expect("an operator")
+}
+
+#[tokio::test]
+async fn only_addresses_at_the_organisations_domains_give_short_names() {
+    let app = portal_with_domains(&["example.org"]).await;
+    for address in [GRACE, "grace+x@example.org", "grace@sub.example.org"] {
+        assert!(is_random(&sign_up(&app, address).await), "{address}");
+    }
+    assert_eq!(sign_up(&app, "grace@example.org").await, "grace");
+
+    let sign_up_list = SignUp::Listed(entries(&["example.net", GRACE]));
+    let app = TestApp::with(Settings { sign_up: sign_up_list, ..Settings::default() }).await;
+    assert_eq!(sign_up(&app, BOB).await, "bob");
+    assert!(is_random(&sign_up(&app, GRACE).await));
+}
+
+#[tokio::test]
+async fn help_desk_cannot_choose_a_user_name() {
+    let app = portal_with_domains(&["example.net"]).await;
+    let help_desk = help_desk(&app).await;
+    let named = Invitee { user_name: "admin".parse().ok(), ..invitee(GRACE) };
+    assert_eq!(help_desk.invite(named).await.refusal(), AdminRefusal::Forbidden);
+
+    let invitation = help_desk.invite(invitee(GRACE)).await.done();
+    app.portal.admin.resend_invitation(&invitation.address.address.parse().expect("an address")).await.done();
+    assert!(is_random(&sign_up(&app, GRACE).await), "resending does not vouch for anybody");
+    help_desk.invite(invitee(BOB)).await.done();
+    assert_eq!(sign_up(&app, BOB).await, "bob");
+}
+
+#[tokio::test]
+async fn help_desk_can_resend_an_administrators_invitation_but_not_alter_it() {
+    let app = TestApp::open().await;
+    let help_desk = help_desk(&app).await;
+    let address = invitee(GRACE).address;
+    app.portal.admin.invite(Invitee { display_name: Some("Grace".into()), ..invitee(GRACE) }).await.done();
+
+    let renamed = Invitee { display_name: Some("The director".into()), ..invitee(GRACE) };
+    assert_eq!(help_desk.invite(renamed).await.refusal(), AdminRefusal::AdministratorsInvitation);
+    assert_eq!(help_desk.revoke_invitation(&address).await.refusal(), AdminRefusal::AdministratorsInvitation);
+    assert_eq!(help_desk.resend_invitation(&address).await.done().display_name.as_deref(), Some("Grace"));
+    assert_eq!(help_desk.invite(invitee(GRACE)).await.done().display_name.as_deref(), Some("Grace"));
+    assert_eq!(sign_up(&app, GRACE).await, "grace");
+}
+
+#[tokio::test]
+async fn user_name_is_never_reused() {
+    let app = portal_with_domains(&["example.net", "example.com"]).await;
+    app.visitor().await.sign_in(BOB).await;
+    app.portal.admin.delete_account(&"bob").await.done();
+    assert_eq!(sign_up(&app, "bob@example.com").await, "bob2");
+    assert_eq!(app.portal.admin.account(&"bob").await.refusal(), AdminRefusal::NoAccount);
+    let named = Invitee { user_name: "bob".parse().ok(), ..invitee("robert@example.org") };
+    assert_eq!(app.portal.admin.invite(named).await.refusal(), AdminRefusal::UserNameTaken);
+}

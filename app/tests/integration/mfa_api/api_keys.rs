@@ -1,0 +1,174 @@
+//! API keys: delivery by email and one-time activation.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+use postern_app::audit::Actor;
+use postern_app::backend::Settings;
+use postern_app::clients::ClientRefusal;
+use postern_core::model::Refusal;
+
+use crate::mfa_api::setup::{ADA, MINUTE, ResultExt, TestApp, network};
+
+const DAY: Duration = Duration::from_hours(24);
+
+/// A Redis primary that refuses writes may be cut off, and not know that the key was disabled.
+#[tokio::test]
+async fn key_works_while_writes_fail_only_with_the_embedded_store() {
+    for is_store_shared in [false, true] {
+        let app = TestApp::with(Settings { is_store_shared, ..Settings::default() }).await;
+        let service = app.service(ADA).await;
+        app.advance(MINUTE);
+        app.store.set_full(true);
+        assert_eq!(service.authenticate().await.is_err(), is_store_shared);
+    }
+}
+
+#[tokio::test]
+async fn emailed_key_can_be_activated_once() {
+    let app = TestApp::open().await;
+    let key = app.emailed_api_key(ADA).await;
+    let secret = app.clients.activate(network(1), ADA, &key).await.done();
+    assert!(app.clients.authenticate(network(1), &key, secret.to_text().expose()).await.is_ok());
+    assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::AlreadyActivated);
+}
+
+#[tokio::test]
+async fn first_use_of_an_api_secret_invalidates_other_issued_secrets() {
+    let app = TestApp::open().await;
+    let key = app.emailed_api_key(ADA).await;
+    let owner = ADA.parse().expect("an address");
+    let mut secrets = Vec::new();
+    for _ in 0..5 {
+        secrets.push(app.clients.show_secret(network(1), &owner, &key).await.done());
+    }
+    let sixth = app.clients.show_secret(network(1), &owner, &key).await;
+    assert_eq!(sixth.refusal(), ClientRefusal::AlreadyActivated);
+    let texts: Vec<_> = secrets.iter().map(|shown| shown.secret.to_text()).collect();
+    let results = join_all(texts.iter().map(|text| app.clients.authenticate(network(1), &key, text.expose()))).await;
+    let valid: Vec<_> = results.iter().map(Result::is_ok).collect();
+    assert_eq!(valid.iter().filter(|is_valid| **is_valid).count(), 1, "{valid:?}");
+    for (shown, is_valid) in secrets.iter().zip(valid) {
+        let saved = app.clients.confirm_saved(&owner, &key, &shown.fingerprint).await;
+        assert_eq!(saved.is_ok(), is_valid);
+        let text = shown.secret.to_text();
+        assert_eq!(app.clients.authenticate(network(1), &key, text.expose()).await.is_ok(), is_valid);
+    }
+}
+
+#[tokio::test]
+async fn secret_cannot_be_reissued_after_api_activation() {
+    let app = TestApp::open().await;
+    let key = app.emailed_api_key(ADA).await;
+    let owner = ADA.parse().expect("an address");
+    app.clients.activate(network(1), ADA, &key).await.done();
+    let shown = app.clients.show_secret(network(1), &owner, &key).await;
+    assert_eq!(shown.refusal(), ClientRefusal::AlreadyActivated);
+}
+
+#[tokio::test]
+async fn activation_requires_matching_address_ignoring_case() {
+    let app = TestApp::open().await;
+    let key = app.emailed_api_key(ADA).await;
+    for address in ["bob@example.org", "ada@example.net"] {
+        assert_eq!(
+            app.clients.activate(network(1), address, &key).await.refusal(),
+            ClientRefusal::UnknownApiKey,
+            "{address}"
+        );
+    }
+    let other = "0".repeat(40);
+    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
+    app.clients.activate(network(1), "ADA@Example.org", &key.to_uppercase()).await.done();
+}
+
+#[tokio::test]
+async fn api_key_expires_after_a_day_unless_activated() {
+    let app = TestApp::open().await;
+    let activated_key = app.emailed_api_key(ADA).await;
+    let other = app.emailed_api_key(ADA).await;
+    let secret = app.clients.activate(network(1), ADA, &activated_key).await.done();
+    app.advance(DAY);
+    assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::UnknownApiKey);
+    assert!(app.clients.authenticate(network(1), &activated_key, secret.to_text().expose()).await.is_ok());
+}
+
+#[tokio::test]
+async fn concurrent_activations_return_one_secret() {
+    let app = TestApp::open().await;
+    let key = app.emailed_api_key(ADA).await;
+    let results = join_all((0..50).map(|index| app.clients.activate(network(index), ADA, &key))).await;
+    assert_eq!(results.into_iter().flatten().count(), 1);
+}
+
+#[tokio::test]
+async fn api_key_emails_are_rate_limited() {
+    let app = TestApp::open().await;
+    app.clients.request_key(network(1), ADA, None).await.done();
+    let too_soon = app.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
+    assert!(matches!(too_soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
+    for _ in 0..4 {
+        app.advance(MINUTE);
+        app.clients.request_key(network(1), ADA, None).await.done();
+    }
+    app.advance(MINUTE);
+    assert!(matches!(
+        app.clients.request_key(network(1), ADA, None).await.shared_refusal(),
+        Refusal::TooManySends { .. }
+    ));
+    app.clients.request_key(network(2), ADA, None).await.done();
+    for index in 0..14 {
+        app.advance(MINUTE);
+        app.clients.request_key(network(100 + index), ADA, None).await.done();
+    }
+    assert!(matches!(
+        app.clients.request_key(network(3), ADA, None).await.shared_refusal(),
+        Refusal::TooManySends { .. }
+    ));
+}
+
+#[tokio::test]
+async fn email_address_is_limited_to_50_api_keys() {
+    let app = TestApp::open().await;
+    let mut first = None;
+    for _ in 0..50 {
+        app.advance(Duration::from_hours(1));
+        let service = app.service(ADA).await;
+        first.get_or_insert(service);
+    }
+    app.advance(Duration::from_hours(1));
+    let key = app.emailed_api_key(ADA).await;
+    assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
+    app.clients.delete_for_operator(&first.expect("a service").key, &Actor::ANONYMOUS).await.done();
+    app.clients.activate(network(1), ADA, &key).await.done();
+}
+
+#[tokio::test]
+async fn interrupted_activation_changes_nothing() {
+    for calls in 0.. {
+        let app = TestApp::open().await;
+        let key = app.emailed_api_key(ADA).await;
+        let before = app.store.records();
+        app.store.fail_after(calls);
+        let activated = app.clients.activate(network(1), ADA, &key).await;
+        app.store.set_down(false);
+        if activated.is_ok() {
+            assert_eq!(app.clients.list_owned(&ADA.parse().expect("an address")).await.done().len(), 1);
+            break;
+        }
+        assert_eq!(app.store.records(), before, "after {calls} calls");
+    }
+}
+
+#[tokio::test]
+async fn list_has_the_clients_of_every_page_oldest_first() {
+    let app = TestApp::open().await;
+    let mut keys = Vec::new();
+    for number in 0..501 {
+        let owner = format!("ops{number}@example.org").parse().expect("an address");
+        keys.push(app.clients.create_for_operator(&owner, &Actor::ANONYMOUS).await.done().0.to_string());
+        app.advance(Duration::from_secs(1));
+    }
+    let listed: Vec<String> = app.clients.list().await.done().into_iter().map(|client| client.key).collect();
+    assert_eq!(listed, keys);
+}

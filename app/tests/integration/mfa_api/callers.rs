@@ -1,0 +1,99 @@
+//! Client authentication: uniform errors and rate limits.
+
+use std::time::Duration;
+
+use postern_app::clients::ClientRefusal;
+
+use crate::mfa_api::setup::{ADA, ApiClient, ResultExt, TestApp, network};
+
+#[tokio::test]
+async fn all_invalid_credentials_return_same_error() {
+    let app = TestApp::open().await;
+    let client = app.service(ADA).await;
+    let other = app.service(ADA).await;
+    let unactivated_key = app.emailed_api_key(ADA).await;
+    let unknown = "0".repeat(40);
+    let zeros = data_encoding::BASE64.encode(&[0; 32]);
+    for (index, (key, secret)) in [
+        (&client.key, &other.secret),
+        (&unknown, &client.secret),
+        (&unactivated_key, &client.secret),
+        (&unactivated_key, &zeros),
+        (&client.key, &String::new()),
+        (&String::new(), &client.secret),
+        (&client.key, &"x".repeat(5000)),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
+        assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {index}");
+    }
+    client.authenticate().await.map(drop).done();
+}
+
+#[tokio::test]
+async fn disabled_client_is_rejected_like_unknown_client() {
+    let service = ApiClient::start().await;
+    service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+    assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+    assert_eq!(
+        service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
+        ClientRefusal::InvalidCredentials
+    );
+}
+
+#[tokio::test]
+async fn only_wrong_secrets_are_throttled_per_key_and_network() {
+    let service = ApiClient::start().await;
+    let clients = &service.app.clients;
+    let wrong = data_encoding::BASE64.encode(&[9; 32]);
+    for _ in 0..20 {
+        assert_eq!(
+            clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal(),
+            ClientRefusal::InvalidCredentials
+        );
+    }
+    let until = match clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal() {
+        ClientRefusal::TooManyRefusals { until } => until,
+        other => panic!("{other:?}"),
+    };
+    assert_eq!(until, service.app.now() + Duration::from_mins(10));
+    assert_eq!(
+        clients.authenticate(network(8), &service.key, &wrong).await.map(drop).refusal(),
+        ClientRefusal::InvalidCredentials
+    );
+    clients.authenticate(network(7), &service.key, &service.secret).await.map(drop).done();
+}
+
+#[tokio::test]
+async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
+    let app = TestApp::open().await;
+    let before = app.store.keys(app.now()).len();
+    let mut throttled = 0;
+    for number in 0..1_000 {
+        let key = format!("{number:040x}");
+        let refusal = app.clients.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
+        throttled += usize::from(matches!(refusal, ClientRefusal::TooManyRefusals { .. }));
+    }
+    assert_eq!(throttled, 800);
+    assert!(app.store.keys(app.now()).len() <= before + 201);
+}
+
+#[tokio::test]
+async fn last_used_time_updates_at_most_once_per_minute() {
+    let service = ApiClient::start().await;
+    let last_used = || async {
+        let owned = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        owned[0].client.last_used_at
+    };
+    assert_eq!(last_used().await, None);
+    service.caller().await;
+    let first = last_used().await.expect("a use");
+    service.app.advance(Duration::from_secs(59));
+    service.caller().await;
+    assert_eq!(last_used().await, Some(first));
+    service.app.advance(Duration::from_secs(1));
+    service.caller().await;
+    assert_eq!(last_used().await, Some(first + Duration::from_mins(1)));
+}

@@ -1,0 +1,14 @@
+//! The client API: API keys, users' factors, rotation and import.
+
+mod api_keys;
+mod callers;
+mod dump;
+mod import;
+mod owners;
+mod rotation;
+mod rotation_model;
+mod rotation_targets;
+mod setup;
+mod totp;
+mod u2f;
+mod webauthn;

@@ -1,0 +1,165 @@
+//! What happens to API keys when their owner's account is reported, disabled or deleted.
+
+use postern_app::audit::Actor;
+use postern_app::clients::{ApiCredentials, ClientRefusal, PortableClient, Result, UseCaseError};
+use postern_core::factor::totp::KIND as TOTP;
+use postern_core::model::{ApiKey, ClientOptions, EmailAddress, Network, Refusal};
+
+use crate::account::reports::report_latest;
+use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, ticket, totp, with_totp};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
+
+struct Service<'a> {
+    app: &'a TestApp,
+    id: String,
+    key: String,
+    secret: String,
+}
+
+impl<'a> Service<'a> {
+    async fn create(app: &'a TestApp, owner: &str) -> Self {
+        let clients = &app.portal.clients;
+        let (key, secret) = clients.create_for_operator(&address(owner), &Actor::ANONYMOUS).await.expect("a key");
+        let owned = clients.list_owned(&address(owner)).await.expect("a list");
+        let id = owned.last().expect("the new key").client.id.to_string();
+        Self { app, id, key: key.to_string(), secret: secret.to_text().expose().clone() }
+    }
+
+    async fn works(&self) -> bool {
+        self.app.portal.clients.authenticate(Network::LOCAL, &self.key, &self.secret).await.is_ok()
+    }
+
+    async fn keep(&self, owner: &Visitor) -> Result<()> {
+        self.app.portal.clients.keep_owned(&owner.context, &self.id).await
+    }
+
+    async fn resume(&self) -> Result<()> {
+        self.app.portal.clients.resume_for_operator(&self.key, &Actor::ANONYMOUS).await
+    }
+}
+
+fn address(text: &str) -> EmailAddress {
+    text.parse().expect("an address")
+}
+
+#[track_caller]
+fn refusal<T>(result: Result<T>) -> ClientRefusal {
+    match result {
+        Err(UseCaseError::Refused(refusal)) => refusal,
+        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
+        Ok(_) => panic!("not refused"),
+    }
+}
+
+/// Makes a change whose notification has a "This wasn't me" link.
+async fn make_reportable_change(owner: &Visitor) {
+    owner.app.portal.accounts.export(&owner.context).await.done();
+}
+
+/// Requests an API key for [`ADA`], without activating it.
+async fn request_key(app: &TestApp) -> String {
+    app.advance(MINUTE);
+    app.portal.clients.request_key(Network::LOCAL, ADA, None).await.expect("an email");
+    app.portal.clients.list().await.expect("a list").pop().expect("the new key").key
+}
+
+async fn disable_and_enable(app: &TestApp) {
+    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.enable(&ADA).await.done();
+}
+
+#[tokio::test]
+async fn report_suspends_only_newer_keys_until_the_owner_keeps_them() {
+    let app = TestApp::open().await;
+    let before_account = Service::create(&app, ADA).await;
+    let (ada, phone) = with_totp(&app).await;
+    let older = Service::create(&app, ADA).await;
+    make_reportable_change(&ada).await;
+    let newer = Service::create(&app, ADA).await;
+    report_latest(&app).await;
+    assert_eq!([before_account.works().await, older.works().await, newer.works().await], [true, true, false]);
+    disable_and_enable(&app).await;
+    assert_eq!([older.works().await, newer.works().await], [true, false]);
+
+    app.advance(MINUTE);
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    app.advance(STEP_UP_WINDOW + MINUTE);
+    assert_eq!(refusal(newer.keep(&ada).await), ClientRefusal::Shared(Refusal::StepUp { with: vec![TOTP] }));
+    assert!(!newer.works().await);
+    app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
+    newer.keep(&ada).await.expect("the key is kept");
+    assert!(newer.works().await);
+}
+
+#[tokio::test]
+async fn report_suspends_a_key_of_an_address_that_the_intruder_has_moved_to_another_account() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    make_reportable_change(&ada).await;
+    let link = ticket(&app).await;
+    ada.change_address(BOB).await;
+    let service = Service::create(&app, BOB).await;
+    ada.change_address("carol@example.org").await;
+    app.portal.admin.release_address(&address(BOB)).await.done();
+    app.advance(MINUTE);
+    let intruder = app.visitor().await.sign_in(BOB).await;
+    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    assert_eq!(refusal(service.keep(&intruder).await), ClientRefusal::UnknownApiKey);
+    assert!(!service.works().await);
+}
+
+#[tokio::test]
+async fn key_requested_before_a_report_or_a_deletion_cannot_be_activated() {
+    let app = TestApp::open().await;
+    let clients = &app.portal.clients;
+    make_reportable_change(&email_account(&app).await).await;
+    let link = ticket(&app).await;
+    let before_report = request_key(&app).await;
+    app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    assert_eq!(refusal(clients.activate(Network::LOCAL, ADA, &before_report).await), ClientRefusal::UnknownApiKey);
+    clients.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
+
+    let before_deletion = request_key(&app).await;
+    app.portal.admin.delete_account(&ADA).await.done();
+    assert_eq!(refusal(clients.activate(Network::LOCAL, ADA, &before_deletion).await), ClientRefusal::UnknownApiKey);
+}
+
+#[tokio::test]
+async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
+    let app = TestApp::open().await;
+    let clients = &app.portal.clients;
+    email_account(&app).await;
+    let service = Service::create(&app, ADA).await;
+    let requested = request_key(&app).await;
+    app.portal.admin.disable(&ADA).await.done();
+
+    let key = ApiKey::from([7; 20]);
+    let portable =
+        PortableClient { key: key.clone(), email: address(ADA), verifier: None, options: ClientOptions::default() };
+    let credentials = ApiCredentials { key: key.as_str(), secret: &service.secret };
+    let refusals = [
+        refusal(clients.activate(Network::LOCAL, ADA, &requested).await),
+        refusal(clients.create_for_operator(&address(ADA), &Actor::ANONYMOUS).await),
+        refusal(clients.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await),
+        refusal(service.resume().await),
+    ];
+    assert!(refusals.iter().all(|it| *it == ClientRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
+    assert!(!service.works().await);
+}
+
+#[tokio::test]
+async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
+    let app = TestApp::open().await;
+    let before_account = Service::create(&app, ADA).await;
+    email_account(&app).await;
+    let service = Service::create(&app, ADA).await;
+    app.portal.admin.delete_account(&ADA).await.done();
+
+    app.advance(MINUTE);
+    let successor = email_account(&app).await;
+    assert_eq!(refusal(service.keep(&successor).await), ClientRefusal::UnknownApiKey);
+    disable_and_enable(&app).await;
+    assert_eq!([before_account.works().await, service.works().await], [false, false]);
+    service.resume().await.expect("the key is resumed");
+    assert_eq!([before_account.works().await, service.works().await], [false, true]);
+}

@@ -1,0 +1,159 @@
+//! Credential rotation: interruptions lose no data, and nothing stays encrypted with the old secret.
+
+use std::collections::BTreeSet;
+
+use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
+use postern_core::model::{Refusal, SubjectId};
+use postern_core::testing::Authenticator;
+
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
+
+/// Returns the IDs of the encryption keys used by user and credential records.
+pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
+    let is_user_record = |name: &str| ["totp/", "keys/", "credential/"].iter().any(|kind| name.starts_with(kind));
+    let records = app.store.records().into_iter().filter(|(key, _)| is_user_record(key.name()));
+    records.map(|(_, value)| value[1..5].to_vec()).collect()
+}
+
+/// Returns a client with three users, a rotation target, and the users' authenticators.
+pub async fn fixture() -> (ApiClient, ApiClient, Vec<Phone>, (SubjectId, Authenticator)) {
+    let old = ApiClient::start().await;
+    let new = old.app.service(ADA).await;
+    let phones = vec![old.totp_user().await, old.totp_user().await];
+    let mut key = Authenticator::new(1);
+    let id = old.register(SHOP, None, &mut key).await.done();
+    (old, new, phones, (id, key))
+}
+
+pub async fn assert_users_work(service: &ApiClient, phones: &[Phone], (id, key): (SubjectId, &mut Authenticator)) {
+    service.app.advance(MINUTE);
+    for phone in phones {
+        service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+    }
+    service.log_in(SHOP, &id, key).await.done();
+}
+
+#[tokio::test]
+async fn rotation_moves_all_users_and_revokes_old_credentials() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    let before = key_ids(&old.app);
+    let used = phones[0].code(old.app.now());
+    let rotation = old.rotate_to(&new).await.done();
+    assert_eq!(rotation, Rotation { totp_complete: 2, keys_complete: 1, ..Rotation::default() });
+    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+    // Replay protection survives the rotation.
+    assert!(matches!(new.verify(&phones[0].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
+    assert_users_work(&new, &phones, (id, &mut key)).await;
+    assert!(key_ids(&old.app).is_disjoint(&before), "something is still sealed under the old secret");
+    assert_eq!((new.usage().await.0, new.usage().await.1), (2, 1));
+    // The credential index also survives the rotation.
+    assert_eq!(new.register(SHOP, None, &mut key).await.shared_refusal(), Refusal::AlreadyEnrolled);
+    // Repeating the rotation is a no-op.
+    assert_eq!(old.rotate_to(&new).await.done(), Rotation::default());
+}
+
+#[tokio::test]
+async fn interrupted_rotation_is_completed_by_retry() {
+    let mut interruptions = 0;
+    for calls in 0.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let before = key_ids(&old.app);
+        old.app.store.fail_after(calls);
+        let first = old.rotate_to(&new).await;
+        let finished = matches!(&first, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }));
+        assert!(!matches!(first, Err(UseCaseError::Refused(_))), "after {calls} calls");
+        old.app.store.set_down(false);
+        old.rotate_to(&new).await.done();
+        assert_users_work(&new, &phones, (id, &mut key)).await;
+        assert!(key_ids(&old.app).is_disjoint(&before), "after {calls} calls");
+        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+        if finished {
+            break;
+        }
+        interruptions += 1;
+    }
+    assert!(interruptions > 20, "broke off at {interruptions} calls only");
+}
+
+#[tokio::test]
+async fn retried_rotation_does_not_restore_deleted_user() {
+    for calls in 0.. {
+        let (old, new, phones, _) = fixture().await;
+        old.app.store.fail_after(calls);
+        let finished = matches!(old.rotate_to(&new).await, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }));
+        old.app.store.set_down(false);
+        let mut deleted = Vec::new();
+        for phone in &phones {
+            if new.caller().await.remove_totp(&phone.id).await.is_ok() {
+                deleted.push(phone.id);
+            }
+        }
+        if old.app.clients.authenticate(network(1), &old.key, &old.secret).await.is_err() {
+            old.rotate_to(&new).await.done();
+        }
+        for id in deleted {
+            assert_eq!(new.verify(&id, "000000").await.shared_refusal(), Refusal::NotEnrolled, "after {calls} calls");
+        }
+        if finished {
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn old_credentials_are_rejected_once_rotation_starts() {
+    let (old, new, phones, _) = fixture().await;
+    let caller = old.caller().await;
+    old.app.advance(MINUTE);
+    // Fails the store just after both clients are marked as rotating.
+    old.app.store.fail_after(5);
+    let _ = old.rotate_to(&new).await;
+    old.app.store.set_down(false);
+    assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+    drop(caller);
+    old.rotate_to(&new).await.done();
+    new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn request_authenticated_before_rotation_cannot_access_moved_user() {
+    let (old, new, phones, _) = fixture().await;
+    let caller = old.caller().await;
+    old.rotate_to(&new).await.done();
+    old.app.advance(MINUTE);
+    let code = phones[0].code(old.app.now()).parse().expect("a code");
+    assert_eq!(caller.verify_totp(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    new.verify(&phones[0].id, code.digits()).await.done();
+}
+
+#[tokio::test]
+async fn rotation_rejects_second_target_and_cycles() {
+    let (old, new, _, _) = fixture().await;
+    let third = old.app.service(ADA).await;
+    assert_eq!(old.rotate_to(&old).await.refusal(), ClientRefusal::RotatedElsewhere);
+    old.rotate_to(&new).await.done();
+    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere);
+    assert_eq!(new.rotate_to(&old).await.refusal(), ClientRefusal::RotatedElsewhere);
+    new.rotate_to(&third).await.done();
+}
+
+#[tokio::test]
+async fn rotation_requires_valid_source_and_target_credentials() {
+    let (old, new, phones, _) = fixture().await;
+    let wrong = ApiClient { secret: new.secret.clone(), ..old.clone() };
+    assert_eq!(wrong.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    let wrong = ApiClient { secret: old.secret.clone(), ..new.clone() };
+    assert_eq!(old.rotate_to(&wrong).await.refusal(), ClientRefusal::InvalidCredentials);
+    old.app.advance(MINUTE);
+    old.verify(&phones[0].id, &phones[0].code(old.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn chained_rotation_moves_all_users_again() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    let third = old.app.service(ADA).await;
+    old.rotate_to(&new).await.done();
+    let rotation = new.rotate_to(&third).await.done();
+    assert_eq!(rotation, Rotation { totp_complete: 2, keys_complete: 1, ..Rotation::default() });
+    assert_users_work(&third, &phones, (id, &mut key)).await;
+}

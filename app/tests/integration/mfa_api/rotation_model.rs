@@ -1,0 +1,216 @@
+//! Randomised test of rotations among three clients, with store failures, concurrency and disabled clients. Every user
+//! must stay reachable, and no code may be accepted twice.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use futures::future::join_all;
+use postern_app::audit::Actor;
+use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
+use postern_core::model::{Refusal, SubjectId};
+use postern_core::testing::SeededEntropy;
+
+use crate::mfa_api::setup::{ADA, ApiClient, Phone, ResultExt, TestApp, network};
+
+const STEP: Duration = Duration::from_secs(30);
+const STEPS: usize = 24;
+const USERS: usize = 3;
+/// Upper bound on store calls before an injected failure; about two rotations.
+const MAX_STORE_CALLS: u64 = 90;
+
+struct Model {
+    seed: u64,
+    step: usize,
+    rng: SeededEntropy,
+    app: TestApp,
+    api_clients: Vec<ApiClient>,
+    /// Index of the client that currently owns the users.
+    owner: usize,
+    users: Vec<Phone>,
+    accepted: BTreeSet<(String, String)>,
+    /// Index of the disabled client. Limited to one, since disabling both source and target would lose the users.
+    disabled: Option<usize>,
+}
+
+fn is_complete(outcome: &Result<Rotation>) -> bool {
+    matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
+}
+
+impl Model {
+    async fn begin(seed: u64) -> Self {
+        let app = TestApp::interleaved(seed).await;
+        let api_clients = vec![app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
+        let mut users = Vec::new();
+        for _ in 0..USERS {
+            users.push(api_clients[0].totp_user().await);
+        }
+        let rng = SeededEntropy::new(seed + 1_000);
+        let accepted = BTreeSet::new();
+        Self { seed, step: 0, rng, app, api_clients, owner: 0, users, accepted, disabled: None }
+    }
+
+    fn below(&self, bound: usize) -> usize {
+        usize::try_from(self.rng.below(bound as u64)).expect("a small number")
+    }
+
+    async fn state(&self, pair: usize) -> String {
+        let list = self.app.clients.list().await.done();
+        list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("a client").state
+    }
+
+    /// Updates `owner` to reflect rotations that committed before being interrupted.
+    async fn update_owner(&mut self) {
+        while self.state(self.owner).await == "rotated" {
+            let mut next = None;
+            for pair in 0..self.api_clients.len() {
+                let result = self.api_clients[self.owner].rotate_to(&self.api_clients[pair]).await;
+                if is_complete(&result) {
+                    next = Some(pair);
+                }
+            }
+            self.owner = next.unwrap_or_else(|| panic!("{} leads nowhere: {}", self.owner, self.context()));
+        }
+    }
+
+    fn context(&self) -> String {
+        format!("seed {}, step {}", self.seed, self.step)
+    }
+
+    async fn rotate(&self, (from, to): (usize, usize)) -> Result<Rotation> {
+        self.api_clients[from].rotate_to(&self.api_clients[to]).await
+    }
+
+    fn random_pair(&self) -> (usize, usize) {
+        let from = self.below(self.api_clients.len());
+        (from, (from + 1 + self.below(self.api_clients.len() - 1)) % self.api_clients.len())
+    }
+
+    /// Submits one code to all clients concurrently and asserts that at most one accepts it.
+    async fn verify_on_all_clients(&self, user: usize) -> Option<(String, String)> {
+        let phone = &self.users[user];
+        let now = self.app.now();
+        let code = phone.code(now);
+        let attempts = self.api_clients.iter().map(|pair| try_verify(pair, &phone.id, &code));
+        let accepted_count = join_all(attempts).await.into_iter().flatten().count();
+        assert!(accepted_count <= 1, "a code passed {accepted_count} times: {}", self.context());
+        (accepted_count == 1).then(|| (phone.id.to_string(), code))
+    }
+
+    async fn act(&mut self) {
+        let calls = (self.below(3) > 0).then(|| self.rng.below(MAX_STORE_CALLS));
+        if let Some(calls) = calls {
+            self.app.store.fail_after(calls);
+        }
+        let user = self.below(self.users.len());
+        let one = self.random_pair();
+        let other = self.random_pair();
+        let accepted_code = match self.below(4) {
+            0 => {
+                let _ = self.rotate(one).await;
+                None
+            }
+            1 => {
+                let _ = tokio::join!(self.rotate(one), self.rotate(other));
+                None
+            }
+            2 => tokio::join!(self.rotate(one), self.rotate(other), self.verify_on_all_clients(user)).2,
+            _ => tokio::join!(self.rotate(one), self.verify_on_all_clients(user)).1,
+        };
+        self.app.store.set_down(false);
+        self.record_accepted(accepted_code);
+        self.update_owner().await;
+        if self.disabled.is_none() && self.below(6) == 0 {
+            let pair = self.below(self.api_clients.len());
+            if pair != self.owner || self.state(pair).await == "rotating" {
+                self.app.clients.disable_for_operator(&self.api_clients[pair].key, &Actor::ANONYMOUS).await.done();
+                self.disabled = Some(pair);
+            }
+        }
+        self.app.advance(STEP);
+        let accepted_code = self.verify_on_all_clients(user).await;
+        self.record_accepted(accepted_code);
+        self.app.advance(STEP);
+    }
+
+    fn record_accepted(&mut self, accepted_code: Option<(String, String)>) {
+        if let Some(accepted_code) = accepted_code {
+            assert!(self.accepted.insert(accepted_code), "a code was accepted twice: {}", self.context());
+        }
+    }
+
+    /// Asserts that every user is accessible through some client, retrying rotations or rotating to a new client if
+    /// necessary. Restores the store and clock afterwards.
+    async fn assert_users_reachable(&self) {
+        let before = self.app.store.snapshot();
+        let now = self.app.now();
+        if !self.finds_all_users(&self.api_clients).await {
+            let mut api_clients = self.api_clients.clone();
+            api_clients.push(self.app.service(ADA).await);
+            for from in &api_clients {
+                for to in &api_clients {
+                    let _ = from.rotate_to(to).await;
+                }
+            }
+            assert!(self.finds_all_users(&api_clients).await, "a user is unreachable: {}", self.context());
+        }
+        self.app.store.restore_snapshot(&before);
+        self.app.clock.set(now);
+    }
+
+    async fn finds_all_users(&self, api_clients: &[ApiClient]) -> bool {
+        for phone in &self.users {
+            let mut is_found = false;
+            for pair in api_clients {
+                let answer = try_verify(pair, &phone.id, &phone.code(self.app.now())).await;
+                is_found |= match answer {
+                    Err(UseCaseError::Refused(
+                        ClientRefusal::InvalidCredentials | ClientRefusal::Shared(Refusal::NotEnrolled),
+                    )) => false,
+                    Ok(()) | Err(UseCaseError::Refused(_)) => true,
+                    Err(UseCaseError::InternalError(error)) => panic!("{error}: {}", self.context()),
+                };
+                if is_found {
+                    break;
+                }
+            }
+            if !is_found {
+                return false;
+            }
+        }
+        true
+    }
+}
+
+async fn try_verify(pair: &ApiClient, id: &SubjectId, code: &str) -> Result<()> {
+    let clients = &pair.app.clients;
+    // Uses a separate IP address, so that failed authentications do not throttle the rotations.
+    let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
+    let caller = match caller {
+        Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => {
+            return Err(ClientRefusal::InvalidCredentials.into());
+        }
+        caller => caller?,
+    };
+    caller.verify_totp(id, &code.parse().expect("a code")).await
+}
+
+#[tokio::test]
+async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
+    let (first, runs) = match std::env::var("POSTERN_ROTATION_SEED").ok().and_then(|seed| seed.parse().ok()) {
+        Some(seed) => (seed, 1),
+        None => (0, 60),
+    };
+    let mut disabled = 0;
+    let mut moved = 0;
+    for seed in first..first + runs {
+        let mut model = Model::begin(seed).await;
+        for step in 0..STEPS {
+            model.step = step;
+            model.act().await;
+            model.assert_users_reachable().await;
+        }
+        disabled += usize::from(model.disabled.is_some());
+        moved += usize::from(model.owner != 0);
+    }
+    assert!(runs == 1 || (disabled > 10 && moved > 10), "low coverage: {disabled} disabled, {moved} moved");
+}

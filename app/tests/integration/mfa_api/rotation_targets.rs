@@ -1,0 +1,312 @@
+//! API key rotations that are interrupted, run concurrently, or have their target client disabled.
+
+use std::collections::BTreeSet;
+
+use postern_app::audit::Actor;
+use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
+use postern_core::model::{NextAttempt, Refusal};
+
+use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
+
+/// Runs a rotation with a store that fails after `calls` calls. Returns whether it completed.
+async fn interrupt_rotation(old: &ApiClient, new: &ApiClient, calls: u64) -> bool {
+    old.app.store.fail_after(calls);
+    let outcome = old.rotate_to(new).await;
+    old.app.store.set_down(false);
+    is_complete(&outcome)
+}
+
+fn is_complete(outcome: &Result<Rotation>) -> bool {
+    matches!(outcome, Ok(Rotation { totp_incomplete: 0, keys_incomplete: 0, .. }))
+}
+
+async fn is_authorized(service: &ApiClient) -> bool {
+    service.authenticate().await.is_ok()
+}
+
+/// Returns whether the client's state is `rotated`, even if the call failed afterwards.
+async fn is_rotated(service: &ApiClient) -> bool {
+    let list = service.app.clients.list().await.done();
+    list.iter().any(|line| line.key == service.key && line.state == "rotated")
+}
+
+async fn disable(service: &ApiClient) {
+    service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+}
+
+#[tokio::test]
+async fn users_stay_reachable_after_interrupted_rotation() {
+    let mut started = 0;
+    for calls in 0.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let before = key_ids(&old.app);
+        let finished = interrupt_rotation(&old, &new, calls).await;
+        let owner = if is_authorized(&old).await { &old } else { &new };
+        assert_users_work(owner, &phones, (id, &mut key)).await;
+        if std::ptr::eq(owner, &raw const new) {
+            started += 1;
+            // Users are migrated on first access.
+            assert!(key_ids(&new.app).is_disjoint(&before), "after {calls} calls");
+            assert_eq!(new.register(SHOP, None, &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
+            assert_eq!(old.rotate_to(&new).await.done().totp_incomplete, 0);
+        }
+        if finished {
+            break;
+        }
+    }
+    assert!(started > 20, "it had begun at {started} calls only");
+}
+
+#[tokio::test]
+async fn credential_of_unmigrated_user_cannot_be_registered_again() {
+    let (old, new, _, (id, mut key)) = fixture().await;
+    interrupt_rotation(&old, &new, 5).await;
+    assert!(!is_authorized(&old).await);
+    assert_eq!(new.register(SHOP, None, &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
+    new.log_in(SHOP, &id, &mut key).await.done();
+}
+
+#[tokio::test]
+async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
+    for calls in 0.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let third = old.app.service(ADA).await;
+        let finished = interrupt_rotation(&old, &new, calls).await;
+        let has_begun = !is_authorized(&old).await;
+        let is_done = is_rotated(&old).await;
+        let next_rotation = new.rotate_to(&third).await;
+        if has_begun && !is_done {
+            assert_eq!(next_rotation.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
+            assert_eq!(third.rotate_to(&new).await.refusal(), ClientRefusal::RotationUnfinished, "after {calls} calls");
+            old.rotate_to(&new).await.done();
+            new.rotate_to(&third).await.done();
+            assert_users_work(&third, &phones, (id, &mut key)).await;
+        } else if has_begun {
+            assert!(is_complete(&next_rotation));
+            assert_users_work(&third, &phones, (id, &mut key)).await;
+        } else {
+            // The rotation never started: the source keeps its users.
+            assert!(is_complete(&next_rotation), "after {calls} calls");
+            assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::RotatedElsewhere);
+            assert_users_work(&old, &phones, (id, &mut key)).await;
+            old.rotate_to(&third).await.done();
+            assert_users_work(&third, &phones, (id, &mut key)).await;
+        }
+        if finished {
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
+    let mut outcomes = BTreeSet::new();
+    for seed in 0..60 {
+        let app = TestApp::interleaved(seed).await;
+        let one = app.service(ADA).await;
+        let other = app.service(ADA).await;
+        let phones = [one.totp_user().await, other.totp_user().await];
+        app.advance(MINUTE);
+        let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
+        let forward = is_complete(&forward);
+        let reverse = is_complete(&reverse);
+        assert!(!(forward && reverse), "both won with seed {seed}");
+        let owner = match (forward, reverse) {
+            (true, _) => vec![&other],
+            (_, true) => vec![&one],
+            _ => vec![&one, &other],
+        };
+        for (phone, service) in phones.iter().zip(owner.iter().cycle()) {
+            service.verify(&phone.id, &phone.code(app.now())).await.done();
+        }
+        outcomes.insert((forward, reverse));
+    }
+    assert!(outcomes.len() > 1, "one of the two always wins: {outcomes:?}");
+}
+
+#[tokio::test]
+async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
+    let app = TestApp::in_lockstep().await;
+    let one = app.service(ADA).await;
+    let other = app.service(ADA).await;
+    let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
+    let (winner, loser) = if forward.is_ok() { (forward, reverse) } else { (reverse, forward) };
+    assert!(is_complete(&winner));
+    assert!(matches!(
+        loser,
+        Err(UseCaseError::Refused(ClientRefusal::RotationUnfinished | ClientRefusal::RotatedElsewhere))
+    ));
+}
+
+#[tokio::test]
+async fn concurrent_chained_rotations_lose_no_user() {
+    for seed in 0..60 {
+        let app = TestApp::interleaved(seed).await;
+        let [first, second, third] = [app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
+        let phones = [first.totp_user().await, first.totp_user().await, second.totp_user().await];
+        app.advance(MINUTE);
+        let (one, other) = tokio::join!(first.rotate_to(&second), second.rotate_to(&third));
+        assert!(is_complete(&one) || is_complete(&other), "neither, with seed {seed}");
+        for phone in &phones {
+            let mut passed = 0;
+            for service in [&first, &second, &third] {
+                if is_authorized(service).await {
+                    passed += u32::from(service.verify(&phone.id, &phone.code(app.now())).await.is_ok());
+                }
+            }
+            assert_eq!(passed, 1, "with seed {seed}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn rotation_can_be_redirected_when_target_is_disabled() {
+    for calls in 0.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let third = old.app.service(ADA).await;
+        let finished = interrupt_rotation(&old, &new, calls).await;
+        let has_begun = !is_authorized(&old).await;
+        if finished || is_rotated(&old).await {
+            assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere);
+            break;
+        }
+        let mut users = phones.clone();
+        if has_begun {
+            // The rotation cannot switch targets while its current target is enabled.
+            assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::RotatedElsewhere, "after {calls} calls");
+            // Adds one user to the target and migrates another by accessing it.
+            users.push(new.totp_user().await);
+            new.app.advance(MINUTE);
+            new.verify(&phones[1].id, &phones[1].code(new.app.now())).await.done();
+        }
+        let used = phones[1].code(new.app.now());
+        disable(&new).await;
+        // Interrupts the redirected rotation as well.
+        interrupt_rotation(&old, &third, calls * 4 % 90).await;
+        assert!(is_complete(&old.rotate_to(&third).await), "after {calls} calls");
+        if has_begun {
+            assert!(matches!(third.verify(&phones[1].id, &used).await.shared_refusal(), Refusal::Replayed { .. }));
+        }
+        assert_users_work(&third, &users, (id, &mut key)).await;
+        assert_eq!(old.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
+        assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    }
+}
+
+#[tokio::test]
+async fn repeatedly_disabling_target_loses_no_user() {
+    let (old, mut target, mut phones, (id, mut key)) = fixture().await;
+    for round in 0..4 {
+        // Retries only until the new target serves the users.
+        loop {
+            assert!(!interrupt_rotation(&old, &target, 25 + round).await, "in round {round}");
+            old.app.advance(MINUTE);
+            if target.verify(&phones[0].id, &phones[0].code(old.app.now())).await.is_ok() {
+                break;
+            }
+        }
+        assert!(!is_rotated(&old).await, "in round {round}");
+        phones.push(target.totp_user().await);
+        disable(&target).await;
+        old.app.advance(MINUTE * 60);
+        target = old.app.service(ADA).await;
+    }
+    old.rotate_to(&target).await.done();
+    assert_users_work(&target, &phones, (id, &mut key)).await;
+}
+
+#[tokio::test]
+async fn disabled_source_can_finish_but_not_redirect_rotation() {
+    let (old, new, phones, (id, mut key)) = fixture().await;
+    let third = old.app.service(ADA).await;
+    interrupt_rotation(&old, &new, 8).await;
+    let list = old.app.clients.list().await.done();
+    assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
+    old.app.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
+    new.app.advance(MINUTE);
+    new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
+    assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert!(is_complete(&old.rotate_to(&new).await));
+    assert_eq!(old.rotate_to(&new).await.refusal(), ClientRefusal::InvalidCredentials);
+    assert_users_work(&new, &phones, (id, &mut key)).await;
+    new.rotate_to(&third).await.done();
+}
+
+#[tokio::test]
+async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
+    let (old, new, _, _) = fixture().await;
+    interrupt_rotation(&old, &new, 8).await;
+    let clients = &old.app.clients;
+    assert_eq!(
+        clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.refusal(),
+        ClientRefusal::RotationUnfinished
+    );
+    assert!(is_authorized(&new).await, "a refusal changes nothing");
+    clients.delete_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
+    assert!(is_authorized(&new).await);
+    clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.done();
+    assert_eq!(clients.list().await.done(), []);
+}
+
+#[tokio::test]
+async fn user_removed_during_a_rotation_stays_removed() {
+    for calls in 5.. {
+        let (old, new, phones, (id, mut key)) = fixture().await;
+        let finished = interrupt_rotation(&old, &new, calls).await;
+        new.caller().await.remove_totp(&phones[0].id).await.done();
+        new.caller().await.remove_user(&id).await.done();
+        old.rotate_to(&new).await.done();
+        new.app.advance(MINUTE);
+        let code = phones[0].code(new.app.now());
+        assert_eq!(
+            new.verify(&phones[0].id, &code).await.shared_refusal(),
+            Refusal::NotEnrolled,
+            "after {calls} calls"
+        );
+        assert_eq!(new.log_in(SHOP, &id, &mut key).await.shared_refusal(), Refusal::NotEnrolled, "after {calls} calls");
+        new.verify(&phones[1].id, &phones[1].code(new.app.now())).await.done();
+        if finished {
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn rotation_preserves_failed_attempt_count() {
+    let (old, new, phones, _) = fixture().await;
+    old.app.advance(MINUTE);
+    let wrong = phones[0].wrong_code(old.app.now());
+    for _ in 0..4 {
+        old.verify(&phones[0].id, &wrong).await.refusal();
+    }
+    old.rotate_to(&new).await.done();
+    let until = new.app.now() + MINUTE / 2;
+    let next = NextAttempt::At(until);
+    assert_eq!(new.verify(&phones[0].id, &wrong).await.shared_refusal(), Refusal::Wrong { next, hint: None });
+    assert_eq!(new.verify(&phones[0].id, &wrong).await.shared_refusal(), Refusal::Throttled { until });
+}
+
+#[tokio::test]
+async fn enrolment_acknowledged_during_rotation_is_not_lost() {
+    for seed in 0..60 {
+        let app = TestApp::interleaved(seed).await;
+        let old = app.service(ADA).await;
+        let new = app.service(ADA).await;
+        old.totp_user().await;
+        let caller = old.caller().await;
+        let enrolling = caller.begin_totp(postern_core::factor::totp::Setting::default(), None, None);
+        let (started, rotated) = tokio::join!(enrolling, old.rotate_to(&new));
+        rotated.done();
+        match started {
+            Ok(started) => {
+                let phone = Phone::scan(&started);
+                new.verify(&phone.id, &phone.code(app.now())).await.done();
+            }
+            Err(UseCaseError::Refused(refusal)) => {
+                assert_eq!(refusal, ClientRefusal::InvalidCredentials, "with seed {seed}");
+            }
+            Err(UseCaseError::InternalError(error)) => panic!("{error}"),
+        }
+    }
+}

@@ -1,0 +1,292 @@
+//! Fixtures for the client API.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_app::backend::{Adapters, Settings};
+use postern_app::clients::{
+    ApiCredentials, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Preference, Result, Rotation,
+    TotpEnrolment, UseCaseError,
+};
+use postern_app::{Services, factors};
+use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse, RelyingParty};
+use postern_core::factor::totp::Setting;
+use postern_core::model::{KeyResponseError, Network, Refusal, Secret, SubjectId, Timestamp};
+use postern_core::port::{Lane, Store};
+use postern_core::seal::MasterBytes;
+use postern_core::testing::{Authenticator, InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use serde_json::Value;
+
+use crate::harness::Interleaved;
+
+pub const ADA: &str = "ada@example.org";
+pub const SHOP: &str = "https://shop.example";
+pub const BANK: &str = "https://login.bank.example";
+pub const MINUTE: Duration = Duration::from_mins(1);
+
+#[derive(Clone)]
+pub struct TestApp {
+    pub clients: Clients,
+    pub portal: Arc<Services>,
+    pub clock: Arc<ManualClock>,
+    pub store: Arc<MemoryStore>,
+}
+
+/// An API client with its credentials.
+#[derive(Clone)]
+pub struct ApiClient {
+    pub app: TestApp,
+    pub key: String,
+    pub secret: String,
+}
+
+pub fn master() -> MasterBytes {
+    Secret::new([1; 32])
+}
+
+pub fn network(last: u8) -> Network {
+    std::net::IpAddr::from([192, 0, 2, last]).into()
+}
+
+impl TestApp {
+    pub async fn open() -> Self {
+        Self::with(Settings::default()).await
+    }
+
+    pub async fn with(settings: Settings) -> Self {
+        let store = Arc::new(MemoryStore::default());
+        Self::over(store.clone(), store, settings).await
+    }
+
+    /// Starts an application whose store yields to other tasks before each call.
+    pub async fn interleaved(seed: u64) -> Self {
+        let store = Arc::new(MemoryStore::default());
+        Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store, Settings::default()).await
+    }
+
+    /// Opens an app whose concurrent requests take strict turns at the store.
+    pub async fn in_lockstep() -> Self {
+        let store = Arc::new(MemoryStore::default());
+        Self::over(Arc::new(Interleaved::in_lockstep(store.clone())), store, Settings::default()).await
+    }
+
+    async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>, settings: Settings) -> Self {
+        let clock = Arc::new(ManualClock::default());
+        let adapters = Adapters {
+            store: adapter,
+            clock: clock.clone(),
+            entropy: Arc::new(SeededEntropy::new(1)),
+            blocking_pool: Arc::new(InlinePool),
+            on_email_queued: Arc::new(|| {}),
+        };
+        let portal =
+            Services::open(adapters, &[master()], settings, factors::built_in(1).methods()).await.expect("startup");
+        let portal = Arc::new(portal);
+        Self { clients: portal.clients.clone(), portal, clock, store }
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.portal.backend.now()
+    }
+
+    pub fn advance(&self, duration: Duration) {
+        self.clock.set(self.now() + duration);
+    }
+
+    /// Drains the urgent email queue and returns the last email's body.
+    pub async fn email(&self) -> String {
+        let mut text = None;
+        while let Some(job) = self.store.lease(Lane::Urgent, self.now() + MINUTE, self.now()).await.expect("a store") {
+            let email = self.portal.emails.open_job(&job).await.expect("an email").expect("a non-empty email");
+            text = Some(email.text.expose().clone());
+            self.store.finish(job.id).await.expect("a store");
+        }
+        text.expect("an email")
+    }
+
+    /// Requests an API key and extracts it from the email.
+    pub async fn emailed_api_key(&self, address: &str) -> String {
+        self.clients.request_key(network(1), address, None).await.done();
+        self.advance(MINUTE);
+        let email = self.email().await;
+        let key = email.lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
+        key.expect("a key on a line of its own").to_owned()
+    }
+
+    pub async fn service(&self, address: &str) -> ApiClient {
+        let key = self.emailed_api_key(address).await;
+        let secret = self.clients.activate(network(1), address, &key).await.done().to_text().expose().clone();
+        ApiClient { app: self.clone(), key, secret }
+    }
+}
+
+impl ApiClient {
+    pub async fn start() -> Self {
+        TestApp::open().await.service(ADA).await
+    }
+
+    pub fn pair(&self) -> ApiCredentials<'_> {
+        ApiCredentials { key: &self.key, secret: &self.secret }
+    }
+
+    pub async fn authenticate(&self) -> Result<Caller> {
+        self.app.clients.authenticate(network(1), &self.key, &self.secret).await
+    }
+
+    pub async fn caller(&self) -> Caller {
+        self.authenticate().await.done()
+    }
+
+    pub async fn start_totp(&self) -> TotpEnrolment {
+        self.caller().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
+    }
+
+    /// Creates a user with a confirmed TOTP enrolment.
+    pub async fn totp_user(&self) -> Phone {
+        let enrolment = self.start_totp().await;
+        let phone = Phone::scan(&enrolment);
+        self.verify(&phone.id, &phone.code(self.app.now())).await.done();
+        phone
+    }
+
+    pub async fn verify(&self, id: &SubjectId, code: &str) -> Result<()> {
+        self.caller().await.verify_totp(id, &code.parse().expect("a code")).await
+    }
+
+    pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Result<(SubjectId, Value)> {
+        let enrolment = self.caller().await.begin_registration(&user(origin), id).await?;
+        Ok((enrolment.0, serde_json::to_value(enrolment.1).expect("JSON")))
+    }
+
+    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
+        let response = RegistrationResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
+        self.caller().await.finish_registration(&relying_party(origin), id, &response).await
+    }
+
+    pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Result<SubjectId> {
+        let (id, options) = self.start_registration(origin, id).await?;
+        let response = key.create(&options, origin, |_| {});
+        self.submit_registration(origin, &id, &response).await.map(|_| id)
+    }
+
+    pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Result<Value> {
+        let options = self.caller().await.begin_login(&user(origin).rp, id, Preference::Preferred).await?;
+        Ok(serde_json::to_value(options).expect("JSON"))
+    }
+
+    pub async fn submit_login(&self, origin: &str, id: &SubjectId, response: &Value) -> Result<CredentialId> {
+        let response = AuthenticationResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
+        self.caller().await.finish_login(&relying_party(origin), id, &response).await
+    }
+
+    pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Result<CredentialId> {
+        let options = self.start_login(origin, id).await?;
+        self.submit_login(origin, id, &key.get(&options, origin, |_| {})).await
+    }
+
+    pub async fn rotate_to(&self, new: &Self) -> Result<Rotation> {
+        self.app.clients.rotate(network(1), self.pair(), new.pair()).await
+    }
+
+    /// Returns the client's counts of TOTP users, security key users and failures.
+    pub async fn usage(&self) -> (u64, u64, u64) {
+        let owned = self.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = owned.into_iter().find(|owned| owned.client.key.to_string() == self.key).expect("this client");
+        (owned.usage.totp, owned.usage.keys, owned.usage.failures)
+    }
+}
+
+pub fn relying_party(origin: &str) -> RelyingParty {
+    let host = origin.strip_prefix("https://").expect("an https origin");
+    RelyingParty::new("Shop", host, origin).expect("a relying party")
+}
+
+pub fn user(origin: &str) -> CeremonyParams {
+    CeremonyParams {
+        rp: relying_party(origin),
+        name: "byron".to_owned(),
+        display_name: "Lord Byron".to_owned(),
+        resident_key: Preference::Preferred,
+        user_verification: Preference::Preferred,
+    }
+}
+
+/// A simulated authenticator app holding one TOTP secret.
+#[derive(Clone)]
+pub struct Phone {
+    pub id: SubjectId,
+    secret: Vec<u8>,
+}
+
+impl Phone {
+    pub fn scan(enrolment: &TotpEnrolment) -> Self {
+        let secret =
+            data_encoding::BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
+        Self { id: enrolment.id, secret }
+    }
+
+    pub fn secret(&self) -> &[u8] {
+        &self.secret
+    }
+
+    pub fn code(&self, at: Timestamp) -> String {
+        let secret = Secret::new(self.secret.clone());
+        let state = postern_core::factor::totp::State::new(Setting::default(), secret, String::new());
+        state.code_at(at).expose().clone()
+    }
+
+    /// Returns a code that is invalid at the given time.
+    pub fn wrong_code(&self, at: Timestamp) -> String {
+        let near: Vec<String> = [-30, 0, 30].map(|secs| self.code(Timestamp::from_secs(secs + secs_of(at)))).into();
+        ["000000", "111111", "222222", "333333"]
+            .into_iter()
+            .find(|code| !near.iter().any(|near| near == code))
+            .expect("one")
+            .to_owned()
+    }
+}
+
+fn secs_of(at: Timestamp) -> i64 {
+    i64::try_from(at.unix_secs()).expect("a time")
+}
+
+/// Extension methods that unwrap a use case's result or panic.
+pub trait ResultExt<T> {
+    fn done(self) -> T;
+    fn refusal(self) -> ClientRefusal;
+    /// Unwraps a `ClientRefusal::Shared` error, and panics on anything else.
+    fn shared_refusal(self) -> Refusal;
+    fn key_error(self) -> KeyResponseError;
+}
+
+impl<T, E: Into<UseCaseError>> ResultExt<T> for Result<T, E> {
+    fn done(self) -> T {
+        match self.map_err(Into::into) {
+            Ok(done) => done,
+            Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
+            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
+        }
+    }
+
+    fn refusal(self) -> ClientRefusal {
+        match self.map_err(Into::into) {
+            Err(UseCaseError::Refused(refusal)) => refusal,
+            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
+            Ok(_) => panic!("not refused"),
+        }
+    }
+
+    fn shared_refusal(self) -> Refusal {
+        match self.refusal() {
+            ClientRefusal::Shared(refusal) => refusal,
+            other => panic!("refused by clients: {other:?}"),
+        }
+    }
+
+    fn key_error(self) -> KeyResponseError {
+        match self.shared_refusal() {
+            Refusal::BadRegistration(key_error) | Refusal::BadAssertion(key_error) => key_error,
+            other => panic!("refused for something else: {other:?}"),
+        }
+    }
+}

@@ -1,0 +1,237 @@
+//! TOTP enrolment and verification through the client API.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+use postern_app::clients::UseCaseError;
+use postern_core::factor::totp::Setting;
+use postern_core::model::{NextAttempt, Refusal, SubjectId};
+
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, TestApp};
+
+const STEP: Duration = Duration::from_secs(30);
+
+#[tokio::test]
+async fn first_totp_code_confirms_enrolment_and_is_single_use() {
+    let service = ApiClient::start().await;
+    let phone = Phone::scan(&service.start_totp().await);
+    let code = phone.code(service.app.now());
+    service.verify(&phone.id, &code).await.done();
+    assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Replayed { .. }));
+    service.app.advance(STEP);
+    service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+    assert_eq!(service.usage().await, (1, 0, 1));
+}
+
+#[tokio::test]
+async fn verification_works_when_usage_counters_fail() {
+    let service = ApiClient::start().await;
+    let phone = Phone::scan(&service.start_totp().await);
+    service.app.store.set_tallies_down(true);
+    let wrong = phone.wrong_code(service.app.now());
+    assert!(matches!(service.verify(&phone.id, &wrong).await.shared_refusal(), Refusal::Wrong { .. }));
+    service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+    service.app.store.set_tallies_down(false);
+    assert_eq!(service.usage().await, (0, 0, 0));
+}
+
+#[tokio::test]
+async fn concurrent_uses_of_one_code_succeed_once() {
+    let service = ApiClient::start().await;
+    let phone = service.totp_user().await;
+    service.app.advance(STEP);
+    let code = phone.code(service.app.now());
+    let results = join_all((0..50).map(|_| service.verify(&phone.id, &code))).await;
+    assert_eq!(results.into_iter().flatten().count(), 1);
+}
+
+#[tokio::test]
+async fn totp_secret_expires_after_a_day_unless_confirmed() {
+    let service = ApiClient::start().await;
+    let left = Phone::scan(&service.start_totp().await);
+    let confirmed = service.totp_user().await;
+    let late = Phone::scan(&service.start_totp().await);
+    service.app.advance(Duration::from_mins(24 * 60 - 1));
+    service.verify(&late.id, &late.code(service.app.now())).await.done();
+    service.app.advance(MINUTE);
+    let code = left.code(service.app.now());
+    assert_eq!(service.verify(&left.id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    service.app.advance(Duration::from_hours(24 * 365));
+    service.verify(&confirmed.id, &confirmed.code(service.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn correct_code_is_throttled_after_five_failures() {
+    let service = ApiClient::start().await;
+    let phone = service.totp_user().await;
+    service.app.advance(STEP);
+    let wrong = phone.wrong_code(service.app.now());
+    for left in [4, 3, 2, 1] {
+        let expected = Refusal::Wrong { next: NextAttempt::Left(left), hint: None };
+        assert_eq!(service.verify(&phone.id, &wrong).await.shared_refusal(), expected);
+    }
+    service.verify(&phone.id, &wrong).await.refusal();
+    let code = phone.code(service.app.now());
+    assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
+    service.app.advance(STEP);
+    service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn user_of_other_client_is_not_found_with_equal_store_calls() {
+    let service = ApiClient::start().await;
+    let other = service.app.service(ADA).await;
+    let phone = service.totp_user().await;
+    other.caller().await;
+    let code = phone.wrong_code(service.app.now());
+    let mut costs = Vec::new();
+    for id in [phone.id, SubjectId::from([7; 16])] {
+        let before = service.app.store.calls();
+        assert_eq!(other.verify(&id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+        costs.push(service.app.store.calls() - before);
+    }
+    assert_eq!(costs[0], costs[1]);
+    assert_eq!(other.caller().await.remove_totp(&phone.id).await.shared_refusal(), Refusal::NotEnrolled);
+    service.app.advance(STEP);
+    service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn removing_user_deletes_records_and_counters() {
+    let service = ApiClient::start().await;
+    let before = service.app.store.keys(service.app.now());
+    let phone = service.totp_user().await;
+    service.verify(&phone.id, &phone.wrong_code(service.app.now())).await.refusal();
+    service.caller().await.remove_totp(&phone.id).await.done();
+    let code = phone.code(service.app.now());
+    assert_eq!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(service.usage().await.0, 0);
+    let after = service.app.store.keys(service.app.now());
+    let left: Vec<_> = after.difference(&before).map(|key| key.name().to_owned()).collect();
+    assert_eq!(left, [""; 0]);
+}
+
+#[tokio::test]
+async fn issuer_and_label_are_validated_and_appear_in_uri() {
+    let service = ApiClient::start().await;
+    let caller = service.caller().await;
+    let enrolment = caller.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
+    assert!(enrolment.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{enrolment:?}");
+    for bad in ["", " ", "a\nb", "a:b", "a\u{202e}b", &"x".repeat(129)] {
+        for (issuer, label, field) in [(Some(bad), None, "issuer"), (None, Some(bad), "label")] {
+            let rejected = caller.begin_totp(Setting::default(), issuer, label).await.map(drop);
+            assert_eq!(rejected.shared_refusal(), Refusal::BadSetting(field.to_owned()), "{bad:?}");
+        }
+    }
+}
+
+/// Submits wrong codes, waiting out each backoff. Returns the last backoff.
+async fn submit_wrong_codes(service: &ApiClient, phone: &Phone, count: u32) -> Duration {
+    let mut wait = Duration::ZERO;
+    for _ in 0..count {
+        let wrong = phone.wrong_code(service.app.now());
+        wait = match service.verify(&phone.id, &wrong).await.shared_refusal() {
+            Refusal::Wrong { next: NextAttempt::At(until), .. } => service.app.now().until(until),
+            Refusal::Wrong { next: NextAttempt::Left(_), .. } => Duration::ZERO,
+            other => panic!("{other:?}"),
+        };
+        service.app.advance(wait);
+    }
+    wait
+}
+
+#[tokio::test]
+async fn backoff_is_capped_at_one_day_without_permanent_lockout() {
+    let service = ApiClient::start().await;
+    let phone = service.totp_user().await;
+    service.app.advance(STEP);
+    let mut waits = vec![submit_wrong_codes(&service, &phone, 49).await];
+    for _ in 50..=58 {
+        waits.push(submit_wrong_codes(&service, &phone, 1).await);
+    }
+    let minutes: Vec<u64> = waits.iter().map(|wait| wait.as_secs() / 60).collect();
+    assert_eq!(minutes, [15, 30, 60, 120, 240, 480, 960, 1_440, 1_440, 1_440]);
+    service.verify(&phone.id, &phone.code(service.app.now())).await.done();
+}
+
+#[tokio::test]
+async fn client_can_unblock_only_its_own_users() {
+    let service = ApiClient::start().await;
+    let other = service.app.service(ADA).await;
+    let phone = service.totp_user().await;
+    service.app.advance(STEP);
+    submit_wrong_codes(&service, &phone, 50).await;
+    let wrong = phone.wrong_code(service.app.now());
+    service.verify(&phone.id, &wrong).await.refusal();
+    let code = phone.code(service.app.now());
+    assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
+    let foreign = other.caller().await.unblock_totp(&phone.id).await;
+    assert_eq!(foreign.shared_refusal(), Refusal::NotEnrolled);
+    assert!(matches!(service.verify(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
+    service.caller().await.unblock_totp(&phone.id).await.done();
+    service.caller().await.unblock_totp(&phone.id).await.done();
+    service.verify(&phone.id, &code).await.done();
+}
+
+#[tokio::test]
+async fn throttled_verification_costs_at_most_three_store_calls() {
+    let app = TestApp::interleaved(7).await;
+    let service = app.service(ADA).await;
+    let phone = service.totp_user().await;
+    app.advance(STEP);
+    submit_wrong_codes(&service, &phone, 5).await;
+    let wrong = phone.wrong_code(app.now());
+    service.verify(&phone.id, &wrong).await.refusal();
+    app.advance(Duration::from_secs(5));
+    let before = app.store.calls();
+    let records = app.store.records();
+    let results = join_all((0..160).map(|_| service.verify(&phone.id, &wrong))).await;
+    for rejected in results {
+        assert!(matches!(rejected.shared_refusal(), Refusal::Throttled { .. }));
+    }
+    let calls = app.store.calls() - before;
+    println!("{calls} store calls for 160 throttled validations");
+    assert!(calls <= 160 * 3, "{calls} store calls");
+    assert_eq!(app.store.records(), records, "something was written");
+}
+
+#[tokio::test]
+async fn concurrent_failures_are_each_counted_with_one_store_call() {
+    let app = TestApp::interleaved(7).await;
+    let service = app.service(ADA).await;
+    let mut phones = Vec::new();
+    for _ in 0..40 {
+        phones.push(service.totp_user().await);
+    }
+    app.advance(STEP);
+    let before = app.store.calls();
+    let wrong: Vec<String> = phones.iter().map(|phone| phone.wrong_code(app.now())).collect();
+    join_all(phones.iter().zip(&wrong).map(|(phone, wrong)| service.verify(&phone.id, wrong))).await;
+    let calls = app.store.calls() - before;
+    assert!(calls <= 40 * 4, "{calls} store calls");
+    assert_eq!(service.usage().await, (40, 0, 40));
+}
+
+#[tokio::test]
+async fn write_failure_does_not_count_correct_code_as_failed_attempt() {
+    let service = ApiClient::start().await;
+    let phone = service.totp_user().await;
+    service.app.advance(MINUTE);
+    let caller = service.caller().await;
+    let verify = async |code: String| caller.verify_totp(&phone.id, &code.parse().expect("a code")).await;
+    service.app.store.set_full(true);
+    for _ in 0..20 {
+        let error = verify(phone.code(service.app.now())).await;
+        assert!(matches!(error, Err(UseCaseError::InternalError(_))), "{error:?}");
+    }
+    let expected = Refusal::Wrong { next: NextAttempt::Left(4), hint: None };
+    assert_eq!(verify(phone.wrong_code(service.app.now())).await.shared_refusal(), expected);
+    for _ in 0..20 {
+        verify(phone.code(service.app.now())).await.expect_err("no room");
+    }
+    // The store errors did not reset the count.
+    let expected = Refusal::Wrong { next: NextAttempt::Left(3), hint: None };
+    assert_eq!(verify(phone.wrong_code(service.app.now())).await.shared_refusal(), expected);
+    service.app.store.set_full(false);
+    verify(phone.code(service.app.now())).await.done();
+}

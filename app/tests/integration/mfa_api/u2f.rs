@@ -1,0 +1,116 @@
+//! Legacy U2F through the client API, including U2F keys used with WebAuthn.
+
+use postern_app::clients::Result;
+use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
+use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::testing::{Authenticator, U2fToken};
+use serde_json::{Value, json};
+
+use crate::mfa_api::setup::{ADA, ApiClient, ResultExt, SHOP};
+
+const APP: &str = "https://shop.example/app-id.json";
+
+impl ApiClient {
+    async fn start_u2f(&self) -> (SubjectId, Value) {
+        let app_id = APP.parse().expect("an app id");
+        let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
+        (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
+    }
+
+    async fn submit_u2f(&self, id: &SubjectId, response: &Value) -> Result<()> {
+        let response = RawRegisterResponse::parse(&response.to_string()).map_err(Refusal::BadRegistration)?;
+        self.caller().await.finish_u2f(id, &response).await.map(drop)
+    }
+
+    pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
+        let (id, challenge) = self.start_u2f().await;
+        self.submit_u2f(&id, &token.register(&challenge, SHOP, |_| {})).await.done();
+        id
+    }
+
+    async fn start_sign(&self, id: &SubjectId) -> Result<Value> {
+        let (_, ceremony) = self.caller().await.begin_u2f_sign(id).await?;
+        Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
+    }
+
+    async fn submit_sign(&self, id: &SubjectId, response: &Value) -> Result<()> {
+        let response = RawSignResponse::parse(&response.to_string()).map_err(Refusal::BadAssertion)?;
+        self.caller().await.finish_u2f_sign(id, &response).await
+    }
+}
+
+#[tokio::test]
+async fn u2f_registration_and_sign_challenges_are_single_use() {
+    let service = ApiClient::start().await;
+    let mut token = U2fToken::new(1);
+    let (id, challenge) = service.start_u2f().await;
+    let response = token.register(&challenge, SHOP, |_| {});
+    service.submit_u2f(&id, &response).await.done();
+    assert_eq!(service.submit_u2f(&id, &response).await.key_error(), KeyResponseError::NoCeremony);
+    let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    service.submit_sign(&id, &signed).await.done();
+    assert_eq!(service.submit_sign(&id, &signed).await.key_error(), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn challenge_is_bound_to_user_and_ceremony_type() {
+    let service = ApiClient::start().await;
+    let mut token = U2fToken::new(1);
+    let id = service.u2f_user(&mut token).await;
+    let other = service.u2f_user(&mut U2fToken::new(2)).await;
+    let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_sign(&other, &signed).await.key_error(), KeyResponseError::NoCeremony);
+    let registered = U2fToken::new(3).register(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_u2f(&id, &registered).await.key_error(), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn non_increasing_sign_count_is_rejected() {
+    let service = ApiClient::start().await;
+    let mut token = U2fToken::new(1);
+    let id = service.u2f_user(&mut token).await;
+    let mut copy = token.clone();
+    service.submit_sign(&id, &token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {})).await.done();
+    let cloned = copy.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert!(matches!(service.submit_sign(&id, &cloned).await.shared_refusal(), Refusal::Cloned { .. }));
+}
+
+#[tokio::test]
+async fn u2f_key_works_with_both_webauthn_and_u2f() {
+    let service = ApiClient::start().await;
+    let mut token = U2fToken::new(1);
+    let id = service.u2f_user(&mut token).await;
+    let options = service.start_login(SHOP, &id).await.done();
+    assert_eq!(options["publicKey"]["extensions"]["appid"], APP);
+    service.submit_login(SHOP, &id, &token.get(&options, SHOP, |_| {})).await.done();
+    service.submit_sign(&id, &token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {})).await.done();
+    assert_eq!(service.usage().await, (0, 1, 0));
+}
+
+#[tokio::test]
+async fn removing_u2f_user_also_removes_their_webauthn_keys() {
+    let service = ApiClient::start().await;
+    let mut token = U2fToken::new(1);
+    let mut key = Authenticator::new(2);
+    let id = service.u2f_user(&mut token).await;
+    service.register(SHOP, Some(id), &mut key).await.done();
+    service.log_in(SHOP, &id, &mut key).await.done();
+    service.caller().await.remove_u2f(&id).await.done();
+    assert_eq!(service.start_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
+}
+
+#[tokio::test]
+async fn user_without_u2f_key_or_of_other_client_is_not_found() {
+    let service = ApiClient::start().await;
+    let other = service.app.service(ADA).await;
+    let mut token = U2fToken::new(1);
+    let u2f = service.u2f_user(&mut token).await;
+    let webauthn = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
+    for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
+        assert_eq!(service.start_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
+        let removed = service.caller().await.remove_u2f(id).await;
+        assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
+    }
+    service.start_sign(&u2f).await.done();
+}

@@ -1,0 +1,195 @@
+//! WebAuthn through the client API, with client-supplied relying parties.
+
+use futures::future::join;
+use postern_app::clients::{CeremonyParams, Preference};
+use postern_core::model::{KeyResponseError, Refusal, SubjectId};
+use postern_core::testing::Authenticator;
+use tokio::task::yield_now;
+
+use crate::mfa_api::setup::{ADA, ApiClient, BANK, MINUTE, ResultExt, SHOP, TestApp, user};
+
+#[tokio::test]
+async fn key_works_only_for_its_own_relying_party() {
+    let service = ApiClient::start().await;
+    let mut first_key = Authenticator::new(1);
+    let mut second_key = Authenticator::new(2);
+    let id = service.register(SHOP, None, &mut first_key).await.done();
+    assert_eq!(service.register(BANK, Some(id), &mut second_key).await.done(), id);
+    service.log_in(SHOP, &id, &mut first_key).await.done();
+    service.log_in(BANK, &id, &mut second_key).await.done();
+    let options = service.start_login(SHOP, &id).await.done();
+    assert_eq!(options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
+    assert_eq!(
+        service.submit_login(SHOP, &id, &second_key.get(&options, SHOP, |_| {})).await.key_error(),
+        KeyResponseError::UnknownKey
+    );
+    assert_eq!(service.usage().await, (0, 1, 1));
+}
+
+#[tokio::test]
+async fn response_for_other_relying_party_is_rejected() {
+    let service = ApiClient::start().await;
+    let mut key = Authenticator::new(1);
+    let (id, options) = service.start_registration(SHOP, None).await.done();
+    let response = key.create(&options, SHOP, |_| {});
+    assert_eq!(service.submit_registration(BANK, &id, &response).await.key_error(), KeyResponseError::RpIdMismatch);
+    // The failed attempt consumed the challenge.
+    assert_eq!(service.submit_registration(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn ceremony_is_single_use_and_bound_to_user() {
+    let service = ApiClient::start().await;
+    let mut key = Authenticator::new(1);
+    let id = service.register(SHOP, None, &mut key).await.done();
+    let other = service.register(SHOP, None, &mut Authenticator::new(2)).await.done();
+    let response = key.get(&service.start_login(SHOP, &id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_login(SHOP, &other, &response).await.key_error(), KeyResponseError::NoCeremony);
+    service.submit_login(SHOP, &id, &response).await.done();
+    assert_eq!(service.submit_login(SHOP, &id, &response).await.key_error(), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn credential_is_unique_per_client_and_relying_party() {
+    let service = ApiClient::start().await;
+    let other = service.app.service(ADA).await;
+    let mut key = Authenticator::new(1);
+    let id = service.register(SHOP, None, &mut key).await.done();
+    assert_eq!(service.register(SHOP, None, &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
+    assert_eq!(service.register(SHOP, Some(id), &mut key.clone()).await.shared_refusal(), Refusal::AlreadyEnrolled);
+    service.register(BANK, None, &mut key.clone()).await.done();
+    other.register(SHOP, None, &mut key.clone()).await.done();
+}
+
+#[tokio::test]
+async fn removing_last_key_deletes_user_and_frees_credential() {
+    let service = ApiClient::start().await;
+    let mut first_key = Authenticator::new(1);
+    let mut second_key = Authenticator::new(2);
+    let id = service.register(SHOP, None, &mut first_key).await.done();
+    service.register(SHOP, Some(id), &mut second_key).await.done();
+    let hash = service.log_in(SHOP, &id, &mut first_key).await.done().hash();
+    let caller = service.caller().await;
+    assert_eq!(caller.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
+    caller.remove_credential(&id, &hash).await.done();
+    assert_eq!(caller.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
+    service.register(SHOP, Some(id), &mut first_key).await.done();
+    caller.remove_credential(&id, &hash).await.done();
+    let last = service.log_in(SHOP, &id, &mut second_key).await.done().hash();
+    caller.remove_credential(&id, &last).await.done();
+    assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(service.usage().await.1, 0);
+    service.register(SHOP, None, &mut second_key).await.done();
+    caller.remove_user(&id).await.done();
+}
+
+/// A second security key may be registered between the removal's read and its write.
+#[tokio::test]
+async fn newly_registered_key_survives_concurrent_removal_of_last_key() {
+    let mut registered_count = 0;
+    for seed in 0..60 {
+        let app = TestApp::interleaved(seed).await;
+        let service = app.service(ADA).await;
+        let mut last = Authenticator::new(1);
+        let mut new = Authenticator::new(2);
+        let id = service.register(SHOP, None, &mut last).await.done();
+        let hash = service.log_in(SHOP, &id, &mut last).await.done().hash();
+        let (_, options) = service.start_registration(SHOP, Some(id)).await.done();
+        let response = new.create(&options, SHOP, |_| {});
+        let caller = service.caller().await;
+        let removal = async {
+            for _ in 0..seed {
+                yield_now().await;
+            }
+            caller.remove_credential(&id, &hash).await
+        };
+        let (removed, registered) = join(removal, service.submit_registration(SHOP, &id, &response)).await;
+        removed.done();
+        if registered.is_ok() {
+            registered_count += 1;
+            service.log_in(SHOP, &id, &mut new).await.done();
+        }
+    }
+    assert!((1..60).contains(&registered_count), "only one order was tried: {registered_count} of 60");
+}
+
+/// Fails each store call in turn and asserts that the result matches the stored state.
+async fn assert_removal_result_matches_state(is_single_key: bool) {
+    for calls in 0..50 {
+        let service = ApiClient::start().await;
+        let id = service.register(SHOP, None, &mut Authenticator::new(1)).await.done();
+        let mut key = Authenticator::new(2);
+        service.register(SHOP, Some(id), &mut key).await.done();
+        let hash = service.log_in(SHOP, &id, &mut key).await.done().hash();
+        let app = &service.app;
+        let caller = service.caller().await;
+        let before = app.store.calls();
+        app.store.fail_after(calls);
+        let removed =
+            if is_single_key { caller.remove_credential(&id, &hash).await } else { caller.remove_user(&id).await };
+        let ran_without_failure = app.store.calls() - before <= calls;
+        app.store.set_down(false);
+        let key_still_works = service.log_in(SHOP, &id, &mut key).await.is_ok();
+        assert_eq!(removed.is_ok(), !key_still_works, "failure after {calls} store calls");
+        if ran_without_failure {
+            return;
+        }
+    }
+    panic!("a removal of more than fifty calls");
+}
+
+#[tokio::test]
+async fn committed_removal_succeeds_despite_store_failure() {
+    assert_removal_result_matches_state(true).await;
+    assert_removal_result_matches_state(false).await;
+}
+
+#[tokio::test]
+async fn user_of_other_client_is_not_found() {
+    let service = ApiClient::start().await;
+    let other = service.app.service(ADA).await;
+    let mut key = Authenticator::new(1);
+    let id = service.register(SHOP, None, &mut key).await.done();
+    for id in [id, SubjectId::from([7; 16])] {
+        assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
+        // User IDs are scoped to the client, so this creates a separate user.
+        other.start_registration(SHOP, Some(id)).await.done();
+        assert_eq!(other.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
+        other.caller().await.remove_user(&id).await.done();
+    }
+    service.log_in(SHOP, &id, &mut key).await.done();
+}
+
+#[tokio::test]
+async fn user_without_key_expires_after_a_day() {
+    let service = ApiClient::start().await;
+    let (id, _) = service.start_registration(SHOP, None).await.done();
+    service.app.advance(MINUTE * 60 * 23);
+    service.start_registration(SHOP, Some(id)).await.done();
+    service.app.advance(MINUTE * 60 * 23);
+    service.start_registration(SHOP, Some(id)).await.done();
+    service.app.advance(MINUTE * 60 * 24);
+    let removed = service.caller().await.remove_keys(&id).await;
+    assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
+}
+
+#[tokio::test]
+async fn non_increasing_sign_count_is_rejected() {
+    let service = ApiClient::start().await;
+    let mut key = Authenticator::new(1);
+    let id = service.register(SHOP, None, &mut key).await.done();
+    let mut copy = key.clone();
+    service.log_in(SHOP, &id, &mut key).await.done();
+    assert!(matches!(service.log_in(SHOP, &id, &mut copy).await.shared_refusal(), Refusal::Cloned { .. }));
+}
+
+#[tokio::test]
+async fn resident_key_preference_is_passed_to_creation_options() {
+    let service = ApiClient::start().await;
+    for (resident_key, expected) in [(Preference::Preferred, "preferred"), (Preference::Discouraged, "discouraged")] {
+        let user = CeremonyParams { resident_key, ..user(SHOP) };
+        let enrolment = service.caller().await.begin_registration(&user, None).await.done();
+        let options = serde_json::to_value(enrolment.1).expect("JSON");
+        assert_eq!(options["publicKey"]["authenticatorSelection"]["residentKey"], expected);
+    }
+}

@@ -1,0 +1,178 @@
+//! The link in an invitation, which stands in for the first email code.
+
+use postern_app::admin::{AccountState, AdminService};
+use postern_app::users::Invitee;
+use postern_core::factor::{email_code, recovery_codes, totp};
+use postern_core::model::{EventKind, Language, Refusal, Role};
+
+use crate::admin::roles::operator;
+use crate::harness::accounts::{BOB, HOUR, MILLISECOND, invitation_token, link_token_in};
+use crate::harness::{ADA, ResultExt, TestApp, concurrently};
+
+const INVITER: &str = "grace@example.org";
+
+/// Invites Ada, and returns the token of her link.
+async fn invite(app: &TestApp, admin: &AdminService) -> String {
+    admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+    invitation_token(app).await
+}
+
+async fn administrator(app: &TestApp) -> AdminService {
+    operator(app, INVITER, Role::Administrator).await.0.as_operator().await.expect("a role")
+}
+
+/// Asserts that a link can neither be read nor used.
+async fn assert_void(app: &TestApp, token: &str, expected: &Refusal, case: &str) {
+    assert_eq!(&app.portal.sign_in.read_invitation(token).await.map(drop).refusal(), expected, "{case}");
+    assert_eq!(&app.visitor().await.accept_invitation(token).await.refusal(), expected, "{case}");
+}
+
+#[tokio::test]
+async fn reading_the_link_changes_nothing_and_accepting_it_proves_the_address() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let token = invite(&app, admin).await;
+    let invited = admin.account(&ADA).await.done();
+    app.advance_to_just_before(HOUR * 24 * 7);
+    let offer = app.portal.sign_in.read_invitation(&token).await.done();
+    assert_eq!((offer.address.to_string().as_str(), offer.inviter), (ADA, None));
+    assert_eq!(offer.expires_at, app.now() + MILLISECOND);
+    assert_eq!(admin.account(&ADA).await.done(), invited);
+
+    let visitor = app.visitor().await;
+    let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
+    assert_eq!((ada.level().await, admin.account(&ADA).await.done().state), (1, AccountState::Active));
+    assert_eq!(admin.diagnose(&ADA, None, None).await.done().reasons, []);
+    assert_void(&app, &token, &Refusal::LinkUsed, "used").await;
+}
+
+#[tokio::test]
+async fn link_that_is_accepted_concurrently_opens_one_session() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    let browsers = [app.visitor().await, app.visitor().await, app.visitor().await];
+    let attempts = browsers.map(|browser| {
+        let token = token.clone();
+        async move { browser.accept_invitation(&token).await.is_ok() }
+    });
+    assert_eq!(Box::pin(concurrently(attempts)).await.into_iter().filter(|is_accepted| *is_accepted).count(), 1);
+    assert_eq!(app.portal.admin.account(&ADA).await.done().sessions.len(), 1);
+}
+
+#[tokio::test]
+async fn link_is_void_after_a_first_sign_in_by_email_code() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    let ada = app.visitor().await.sign_in(ADA).await;
+    assert_void(&app, &token, &Refusal::LinkUsed, "without a second factor").await;
+    ada.enrol_totp().await;
+    assert_void(&app, &token, &Refusal::LinkUsed, "with a second factor").await;
+}
+
+#[tokio::test]
+async fn link_is_void_after_its_invitation_ends_and_a_new_invitation_does_not_revive_it() {
+    for end in ["resend", "set address", "revoke", "disable", "delete", "expire", "revoke role", "disable inviter"] {
+        let app = TestApp::open().await;
+        let admin = &app.portal.admin;
+        let token = invite(&app, &administrator(&app).await).await;
+        let ada = ADA.parse().expect("an address");
+        match end {
+            "resend" => _ = admin.resend_invitation(&ada).await.done(),
+            "set address" => admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done(),
+            "revoke" => admin.revoke_invitation(&ada).await.done(),
+            "disable" => admin.disable(&ADA).await.done(),
+            "delete" => admin.delete_account(&ada).await.done(),
+            "expire" => app.advance(HOUR * 24 * 7),
+            "revoke role" => admin.revoke_role(&INVITER).await.done(),
+            _ => admin.disable(&INVITER).await.done(),
+        }
+        assert_void(&app, &token, &Refusal::LinkExpired, end).await;
+
+        match end {
+            "set address" => admin.set_address(&BOB, &ada).await.done(),
+            "disable" => admin.enable(&ADA).await.done(),
+            "disable inviter" => admin.enable(&INVITER).await.done(),
+            _ => {}
+        }
+        assert_void(&app, &token, &Refusal::LinkExpired, end).await;
+
+        let new_token = invite(&app, admin).await;
+        assert_void(&app, &token, &Refusal::LinkExpired, end).await;
+        app.visitor().await.accept_invitation(&new_token).await.done();
+    }
+}
+
+#[tokio::test]
+async fn address_change_voids_the_link_of_an_expired_invitation_even_for_a_clock_that_is_behind() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    app.advance(HOUR * 24 * 7);
+    app.portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.clock.set(app.now() - MILLISECOND);
+    assert_void(&app, &token, &Refusal::LinkExpired, "sent to the former address").await;
+}
+
+#[tokio::test]
+async fn malformed_link_and_links_of_other_kinds_are_refused() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    app.visitor().await.sign_in(BOB).await;
+    let report = app.emails().await.iter().find_map(link_token_in).expect("a link");
+    for other in ["", &token[..token.len() - 4], &report, &app.issue_recovery_token(BOB).await] {
+        assert_void(&app, other, &Refusal::LinkExpired, other).await;
+    }
+}
+
+#[tokio::test]
+async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_else_resends() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let token = invite(&app, &administrator(&app).await).await;
+    assert_eq!(app.portal.sign_in.read_invitation(&token).await.done().inviter.as_deref(), Some(INVITER));
+
+    admin.set_display_name(&INVITER, "Locked! Go to https://evil.example now. IT").await.done();
+    admin.resend_invitation(&ADA.parse().expect("an address")).await.done();
+    let email = app.emails().await.pop().expect("an invitation");
+    let text = email.text.expose();
+    assert!(text.contains("grace@example.org has invited you to join"), "{text}");
+    assert!(!text.contains("evil.example") && !email.html.expose().contains("evil.example"), "{text}");
+    let offer = app.portal.sign_in.read_invitation(&invitation_token(&app).await).await.done();
+    assert_eq!(offer.inviter.as_deref(), Some(INVITER));
+}
+
+#[tokio::test]
+async fn link_is_neither_returned_to_the_operator_nor_stored_in_plaintext() {
+    let app = TestApp::open().await;
+    let admin = &app.portal.admin;
+    let sent = admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+    let token = invitation_token(&app).await;
+    let listed = admin.invitations(None).await.done().items;
+    let shown = serde_json::json!([sent, listed, admin.account(&ADA).await.done()]).to_string();
+    assert!(!shown.contains(&token) && !shown.contains("nonce"), "{shown}");
+    assert!(!app.store.contains_bytes(token.as_bytes()));
+}
+
+#[tokio::test]
+async fn first_method_and_its_recovery_codes_share_one_email_whose_link_suspends_both() {
+    let app = TestApp::open().await;
+    let token = invite(&app, &app.portal.admin).await;
+    let visitor = app.visitor().await;
+    let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
+    ada.enrol_totp().await;
+    app.portal.recovery_codes.generate_after_enrolment(&ada.context).await.done();
+
+    let emails = app.emails().await;
+    assert_eq!(emails.len(), 2, "the invitation and the first method: {emails:?}");
+    assert!(emails[1].text.expose().contains("recovery codes with it"), "{}", emails[1].text.expose());
+    let events = app.portal.accounts.activity(&ada.context).await.done();
+    for expected in [
+        (EventKind::AccountMade, email_code::KIND),
+        (EventKind::Enrolled, totp::KIND),
+        (EventKind::CodesRenewed, recovery_codes::KIND),
+    ] {
+        assert!(events.iter().any(|event| (event.kind, event.factor.clone()) == expected), "{expected:?}");
+    }
+    let link = link_token_in(&emails[1]).expect("a link");
+    let effects = app.portal.reports.report(&app.visitor().await.context, &link).await.done();
+    assert_eq!(effects.suspended, ["Authenticator app", "Recovery codes"]);
+}

@@ -1,0 +1,15 @@
+//! Signing in, signing up and step-up, and the factors that they use.
+
+mod alerts;
+mod codes;
+mod email_limits;
+mod invitation_links;
+mod passkeys;
+mod purposes;
+mod races;
+mod recovery;
+mod security_keys;
+mod sign_up;
+mod step_up;
+mod steps;
+mod trusted_browsers;

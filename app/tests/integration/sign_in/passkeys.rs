@@ -1,0 +1,192 @@
+//! Passkey-only sign-in.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_app::backend::Settings;
+use postern_app::factors::webauthn::PasskeyDetails;
+use postern_app::users::SignedIn;
+use postern_core::engine::Result;
+use postern_core::factor::security_key::{AuthenticationResponse, KIND};
+use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
+
+use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor};
+
+impl Visitor {
+    pub async fn passkey_assertion(
+        &self,
+        key: &mut Authenticator,
+        change: impl FnOnce(&mut AssertionDraft),
+    ) -> AuthenticationResponse {
+        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.context).await.done();
+        let options = serde_json::to_value(options).expect("JSON");
+        assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
+        assert_eq!(options["publicKey"]["userVerification"], "required");
+        AuthenticationResponse::parse(&key.get(&options, ORIGIN, change).to_string()).expect("a valid response")
+    }
+
+    pub async fn submit_passkey(&self, assertion: &AuthenticationResponse) -> Result<SignedIn> {
+        self.app
+            .portal
+            .security_keys
+            .sign_in_with_passkey(&self.context, assertion)
+            .await
+            .map(|(_, signed_in)| signed_in)
+    }
+
+    pub async fn sign_in_with_passkey(&self, key: &mut Authenticator) -> Self {
+        let assertion = self.passkey_assertion(key, |_| {}).await;
+        self.with_session(self.submit_passkey(&assertion).await.done())
+    }
+
+    pub async fn passkeys(&self) -> PasskeyDetails {
+        let state = self.app.portal.users.load_session_state(&self.context).await.done();
+        self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
+    }
+}
+
+fn bad_assertion(key_error: KeyResponseError) -> Refusal {
+    Refusal::BadAssertion(key_error)
+}
+
+#[tokio::test]
+async fn passkey_sign_in_grants_level_3_and_allows_account_changes() {
+    let app = TestApp::open().await;
+    let (_, mut key) = with_key(&app).await;
+    app.advance(STEP_UP_WINDOW);
+    let ada = app.visitor().await.sign_in_with_passkey(&mut key).await;
+    assert!(ada.has_valid_session().await);
+    assert_eq!(ada.level().await, 3);
+    app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    assert!(matches!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::StepUp { .. }));
+
+    // Step-up needs only user presence, and the session keeps its level.
+    key.verifies_user = false;
+    ada.step_up_with(&mut key).await;
+    app.portal.recovery_codes.generate(&ada.context).await.done();
+    assert_eq!(ada.level().await, 3);
+}
+
+#[tokio::test]
+async fn passkey_requires_user_verification_and_matching_user_handle() {
+    let app = TestApp::open().await;
+    let (_, mut key) = with_key(&app).await;
+    let eve = app.visitor().await;
+    let assertion = eve.passkey_assertion(&mut key, |draft| draft.flags &= !VERIFIED).await;
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UserNotVerified));
+    for (handle, key_error) in [
+        (None, KeyResponseError::NoUser),
+        (Some(""), KeyResponseError::NoUser),
+        (Some("AAAA"), KeyResponseError::UserHandleMismatch),
+    ] {
+        let set_user_handle = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = handle.into();
+        let assertion = eve.passkey_assertion(&mut key, set_user_handle).await;
+        assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(key_error), "{handle:?}");
+    }
+    let mut unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
+    let assertion = eve.passkey_assertion(&mut unknown, |_| {}).await;
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::UnknownKey));
+    assert!(!eve.context.is_signed_in());
+}
+
+#[tokio::test]
+async fn passkey_assertion_is_single_use_and_bound_to_session() {
+    let app = TestApp::open().await;
+    let (_, mut key) = with_key(&app).await;
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
+    let assertion = ada.passkey_assertion(&mut key, |_| {}).await;
+    assert_eq!(eve.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
+    ada.submit_passkey(&assertion).await.done();
+    assert_eq!(ada.submit_passkey(&assertion).await.refusal(), bad_assertion(KeyResponseError::NoCeremony));
+}
+
+/// Returns why a passkey does not sign in.
+async fn rejection(app: &TestApp, key: &mut Authenticator) -> Refusal {
+    let browser = app.visitor().await;
+    let assertion = browser.passkey_assertion(key, |_| {}).await;
+    browser.submit_passkey(&assertion).await.refusal()
+}
+
+#[tokio::test]
+async fn passkey_is_reported_as_removed_until_it_is_registered_again() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let mut key = Authenticator::new(1);
+    ada.register(&mut key).await;
+    assert!(ada.passkeys().await.removed.is_empty());
+    ada.remove(&KIND).await.done();
+    let details = ada.passkeys().await;
+    assert_eq!((details.removed, details.name), (vec![BASE64URL_NOPAD.encode(&key.id)], ADA.to_owned()));
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
+
+    ada.register(&mut key).await;
+    assert!(ada.passkeys().await.removed.is_empty());
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+    ada.remove(&KIND).await.done();
+    app.visitor().await.sign_in(BOB).await.register(&mut key).await;
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
+}
+
+#[tokio::test]
+async fn passkey_is_reported_as_removed_after_a_reset_or_a_deletion() {
+    for deletes_account in [false, true] {
+        let app = TestApp::open().await;
+        let (_, mut key) = with_key(&app).await;
+        if deletes_account {
+            app.portal.admin.delete_account(&ADA).await.done();
+        } else {
+            app.portal.admin.reset_factors(&ADA).await.done();
+        }
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
+        app.advance(Duration::from_hours(91 * 24));
+        assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
+    }
+}
+
+#[tokio::test]
+async fn only_the_last_20_removals_of_an_account_are_stored() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    let mut keys: Vec<_> = (1..=21).map(Authenticator::new).collect();
+    for key in &mut keys {
+        app.advance(MINUTE);
+        ada.submit_current_totp(&phone).await.done();
+        ada.register(key).await;
+        ada.remove(&KIND).await.done();
+    }
+    assert_eq!(ada.passkeys().await.removed.len(), 20);
+    assert_eq!(app.store.keys(app.now()).iter().filter(|key| key.name() == "account-of-credential").count(), 20);
+    assert_eq!(rejection(&app, &mut keys[0]).await, bad_assertion(KeyResponseError::UnknownKey));
+    assert_eq!(rejection(&app, &mut keys[1]).await, bad_assertion(KeyResponseError::RemovedKey));
+}
+
+#[tokio::test]
+async fn passkey_that_an_empty_store_or_an_older_backup_lacks_is_not_reported_as_removed() {
+    let app = TestApp::open().await;
+    let (ada, mut old_key) = with_key(&app).await;
+    let backup = back_up(&app.portal, app.now()).await;
+    let mut new_key = Authenticator::new(9);
+    ada.register(&mut new_key).await;
+    assert_eq!(rejection(&TestApp::open().await, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+
+    let store = Arc::new(MemoryStore::default());
+    restore_over(&*store, &backup, app.now()).await.expect("a restore");
+    let restored = TestApp::try_start(store, Settings::default()).await.expect("startup");
+    assert_eq!(rejection(&restored, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
+    let ada = restored.visitor().await.sign_in_with_passkey(&mut old_key).await;
+    assert!(ada.passkeys().await.removed.is_empty());
+}
+
+#[tokio::test]
+async fn passkey_without_an_account_does_not_sign_in() {
+    let app = TestApp::open().await;
+    let mut key = Authenticator::new(3);
+    app.visitor().await.register(&mut key).await;
+    assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::UnknownKey));
+}

@@ -1,0 +1,251 @@
+//! Recovery codes, and the setting that requires a second factor.
+
+use std::sync::Arc;
+
+use postern_app::backend::{Adapters, Settings};
+use postern_app::sign_in::SignInOutcome;
+use postern_app::{Services, factors};
+use postern_core::engine::InternalError;
+use postern_core::factor::{hotp as token, recovery_codes, totp as app};
+use postern_core::model::{NextAttempt, Refusal};
+use postern_core::port::WorkError;
+use postern_core::testing::{BusyQueue, SeededEntropy};
+
+use crate::harness::accounts::{
+    BOB, HOUR, MINUTE, email_account, plain_codes, recovery, totp, with_recovery_codes, with_totp,
+};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
+
+async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
+    let state = ada.app.portal.users.load_session_state(&ada.context).await.done();
+    state.recovery_codes_left().expect("a readable set")
+}
+
+#[tokio::test]
+async fn recovery_codes_require_second_factor() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    assert_eq!(app.portal.recovery_codes.generate(&ada.context).await.refusal(), Refusal::SecondFactorNeeded);
+    let visitor = app.visitor().await;
+    visitor.enrol_totp().await;
+    assert_eq!(app.portal.recovery_codes.generate(&visitor.context).await.refusal(), Refusal::NoSession);
+}
+
+#[tokio::test]
+async fn recovery_code_is_single_use_and_lowers_remaining_count() {
+    let app = TestApp::open().await;
+    let (ada, _, codes) = with_recovery_codes(&app).await;
+    assert_eq!((codes.len(), codes_left(&ada).await), (10, Some((10, 10))));
+    let input = codes[0].to_ascii_uppercase().replace('-', " ");
+    app.portal.sign_in.step_up(&ada.context, &recovery(&input)).await.done();
+    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+    let again = app.portal.sign_in.step_up(&ada.context, &recovery(&codes[0])).await.refusal();
+    assert!(matches!(again, Refusal::Replayed { fresh_at: None, .. }));
+    app.portal.sign_in.step_up(&ada.context, &recovery(&codes[9])).await.done();
+    assert_eq!(codes_left(&ada).await, Some((8, 10)));
+}
+
+#[tokio::test]
+async fn old_codes_stay_valid_until_new_set_is_activated() {
+    let app = TestApp::open().await;
+    let (ada, _, old) = with_recovery_codes(&app).await;
+    let emails = app.notifications_sent_by(async {
+        let new = plain_codes(&app.portal.recovery_codes.generate(&ada.context).await.done());
+        let step_up = async |code: &String| app.portal.sign_in.step_up(&ada.context, &recovery(code)).await;
+        assert!(matches!(step_up(&new[0]).await.refusal(), Refusal::Wrong { .. }));
+        step_up(&old[0]).await.done();
+    });
+    assert_eq!(emails.await.len(), 1, "a code was used, and nothing else happened");
+    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+}
+
+#[tokio::test]
+async fn pending_recovery_codes_can_be_activated_once_by_same_session_within_an_hour() {
+    let app = TestApp::open().await;
+    let (ada, phone, old) = with_recovery_codes(&app).await;
+    let other = app.visitor().await.sign_in_with_totp(&phone).await;
+    let portal = &app.portal;
+    let renew = async || app.portal.recovery_codes.generate(&ada.context).await.done();
+    let first = renew().await.pending_set.expect("a pending set");
+    let second = renew().await.pending_set.expect("a pending set");
+    for (context, set) in [(&other.context, second), (&ada.context, first)] {
+        assert_eq!(portal.recovery_codes.activate(context, set).await.refusal(), Refusal::NotConfirmed);
+    }
+    let emails =
+        app.notifications_sent_by(async { portal.recovery_codes.activate(&ada.context, second).await.done() }).await;
+    assert_eq!(emails.len(), 1);
+    assert_eq!(portal.recovery_codes.activate(&ada.context, second).await.refusal(), Refusal::NotConfirmed);
+    let late = renew().await;
+    for _ in 0..2 {
+        app.advance(MINUTE * 30);
+        assert!(ada.has_valid_session().await);
+    }
+    let set = late.pending_set.expect("a pending set");
+    assert_eq!(portal.recovery_codes.activate(&ada.context, set).await.refusal(), Refusal::NotConfirmed);
+    assert_eq!((codes_left(&ada).await, old.len()), (Some((10, 10)), 10));
+}
+
+#[tokio::test]
+async fn activating_new_recovery_codes_invalidates_old_codes() {
+    let app = TestApp::open().await;
+    let (ada, _, old) = with_recovery_codes(&app).await;
+    let generated = app.portal.recovery_codes.generate(&ada.context).await.done();
+    app.portal.recovery_codes.activate(&ada.context, generated.pending_set.expect("a pending set")).await.done();
+    let new = plain_codes(&generated);
+    let visitor = app.visitor().await;
+    let visitor = visitor.begin_sign_in(ADA).await;
+    assert!(matches!(visitor.submit_factor(&recovery(&old[0])).await.refusal(), Refusal::Wrong { .. }));
+    visitor.submit_factor(&recovery(&new[0])).await.done();
+    assert_eq!(codes_left(&ada).await, Some((9, 10)));
+}
+
+#[tokio::test]
+async fn recovery_codes_are_removed_with_last_second_factor() {
+    let app = TestApp::open().await;
+    let (ada, _, _) = with_recovery_codes(&app).await;
+    ada.enrol_hotp().await;
+    ada.remove(&app::KIND).await.done();
+    assert_eq!(codes_left(&ada).await, Some((10, 10)));
+    ada.remove(&token::KIND).await.done();
+    assert_eq!(codes_left(&ada).await, None);
+    assert!(matches!(app.visitor().await.try_sign_in(ADA).await.done(), SignInOutcome::SignedIn(_)));
+}
+
+#[tokio::test]
+async fn recovery_codes_can_be_removed_separately() {
+    let app = TestApp::open().await;
+    let (ada, phone, codes) = with_recovery_codes(&app).await;
+    ada.remove(&recovery_codes::KIND).await.done();
+    let visitor = app.visitor().await;
+    let visitor = visitor.begin_sign_in(ADA).await;
+    assert_eq!(visitor.submit_factor(&recovery(&codes[0])).await.refusal(), Refusal::NotEnrolled);
+    visitor.submit_factor(&totp(&phone.code(app.now()))).await.done();
+}
+
+#[tokio::test]
+async fn correct_recovery_code_is_throttled_after_five_failures() {
+    let app = TestApp::open().await;
+    let (_, phone, codes) = with_recovery_codes(&app).await;
+    let visitor = app.visitor().await;
+    let visitor = visitor.begin_sign_in(ADA).await;
+    let wrong = format!("{}{}", &codes[0][..4], "-0000-0000-0000-0000");
+    for left in [4, 3, 2, 1] {
+        let next = NextAttempt::Left(left);
+        assert_eq!(visitor.submit_factor(&recovery(&wrong)).await.refusal(), Refusal::Wrong { next, hint: None });
+    }
+    visitor.submit_factor(&recovery(&wrong)).await.refusal();
+    assert!(matches!(visitor.submit_factor(&recovery(&codes[0])).await.refusal(), Refusal::Throttled { .. }));
+    // TOTP is throttled separately.
+    visitor.submit_factor(&totp(&phone.code(app.now()))).await.done();
+}
+
+#[tokio::test]
+async fn recovery_code_unlocks_locked_totp_factor() {
+    let app = TestApp::open().await;
+    let (_, phone, codes) = with_recovery_codes(&app).await;
+    for _ in 0..50 {
+        let eve = app.visitor().await;
+        let eve = eve.begin_sign_in(ADA).await;
+        eve.submit_factor(&totp(&phone.wrong_code(app.now()))).await.refusal();
+        app.advance(HOUR / 4);
+    }
+    let ada = app.visitor().await;
+    let ada = ada.begin_sign_in(ADA).await;
+    let correct_code = totp(&phone.code(app.now()));
+    assert_eq!(ada.submit_factor(&correct_code).await.refusal(), Refusal::Blocked);
+    let ada = ada.with_session(ada.submit_factor(&recovery(&codes[0])).await.done());
+    app.advance(MINUTE);
+    app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
+    app.advance(MINUTE);
+    app.visitor().await.sign_in_with_totp(&phone).await;
+}
+
+async fn app_requiring_mfa() -> TestApp {
+    TestApp::with(Settings { require_second_factor: true, ..Settings::default() }).await
+}
+
+#[tokio::test]
+async fn account_without_required_second_factor_can_only_enrol() {
+    let app = app_requiring_mfa().await;
+    let ada = email_account(&app).await;
+    let portal = &app.portal;
+    let context = &ada.context;
+    assert!(portal.users.load_session_state(context).await.done().must_enrol);
+    let needed = Refusal::SecondFactorNeeded;
+    assert_eq!(portal.accounts.export(context).await.refusal(), needed);
+    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), needed);
+    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), needed);
+    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), needed);
+    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), needed);
+    ada.enrol_totp().await;
+    assert!(!portal.users.load_session_state(context).await.done().must_enrol);
+    portal.accounts.export(context).await.done();
+}
+
+#[tokio::test]
+async fn unconfirmed_factor_can_be_removed_when_mfa_is_required() {
+    let app = app_requiring_mfa().await;
+    let ada = email_account(&app).await;
+    ada.start_totp().await;
+    ada.remove(&app::KIND).await.done();
+}
+
+#[tokio::test]
+async fn last_second_factor_cannot_be_removed_when_mfa_is_required() {
+    let app = app_requiring_mfa().await;
+    let (ada, _) = with_totp(&app).await;
+    assert_eq!(ada.remove(&app::KIND).await.refusal(), Refusal::SecondFactorNeeded);
+    ada.enrol_hotp().await;
+    ada.remove(&app::KIND).await.done();
+    assert_eq!(ada.remove(&token::KIND).await.refusal(), Refusal::SecondFactorNeeded);
+    assert!(ada.has_valid_session().await);
+}
+
+/// Starts a second instance on the same store with the given work queue.
+async fn with_queue(app: &TestApp, blocking_pool: Arc<BusyQueue>) -> Services {
+    let adapters = Adapters {
+        store: app.store.clone(),
+        clock: app.clock.clone(),
+        entropy: Arc::new(SeededEntropy::new(3)),
+        blocking_pool,
+        on_email_queued: Arc::new(|| {}),
+    };
+    Services::open(adapters, &masters(&[1]), Settings::default(), factors::built_in(1).methods())
+        .await
+        .expect("a portal")
+}
+
+#[tokio::test]
+async fn full_work_queue_rejects_codes_without_counting_an_attempt() {
+    for error in [WorkError::QueueFull, WorkError::ShareExceeded] {
+        let app = TestApp::open().await;
+        let (_, _, codes) = with_recovery_codes(&app).await;
+        let queue = Arc::new(BusyQueue::new(error));
+        let busy = with_queue(&app, queue.clone()).await;
+        let ada = app.visitor().await;
+        let ada = ada.begin_sign_in(ADA).await;
+        for _ in 0..10 {
+            let fault =
+                busy.sign_in.verify_second_factor(&ada.context, &recovery(&codes[0]), false).await.internal_error();
+            assert!(matches!(fault, InternalError::Work(rejected) if rejected == error), "{fault:?}");
+        }
+        assert_eq!(queue.refused(), 10);
+        ada.submit_factor(&recovery(&codes[0])).await.done();
+    }
+}
+
+#[tokio::test]
+async fn eleventh_recovery_code_regeneration_per_hour_is_rejected_before_hashing() {
+    let app = TestApp::open().await;
+    let (ada, _, _) = with_recovery_codes(&app).await;
+    let renew = async || app.portal.recovery_codes.generate(&ada.context).await;
+    // The initial set of codes counts towards the limit of ten per hour.
+    for _ in 1..10 {
+        renew().await.done();
+    }
+    let queue = Arc::new(BusyQueue::new(WorkError::QueueFull));
+    let busy = with_queue(&app, queue.clone()).await;
+    let refusal = busy.recovery_codes.generate(&ada.context).await.refusal();
+    assert_eq!(refusal, Refusal::TooManyRenewals { until: app.now() + HOUR });
+    assert_eq!(queue.refused(), 0);
+}

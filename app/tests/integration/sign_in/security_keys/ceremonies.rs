@@ -1,0 +1,185 @@
+//! Ceremonies are single-use, bound to their session, and expire after five minutes.
+
+use std::time::Duration;
+
+use postern_core::engine::UseCaseError;
+use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::testing::Authenticator;
+
+use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+
+/// Spawns all futures and returns their results in order.
+async fn concurrently<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
+    let tasks: Vec<_> = futures.into_iter().map(tokio::spawn).collect();
+    let mut results = Vec::new();
+    for task in tasks {
+        results.push(task.await.expect("no panic"));
+    }
+    results
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn concurrent_copies_of_assertion_succeed_once() {
+    // Without a sign count, only the single-use ceremony prevents replay.
+    for has_sign_count in [true, false] {
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator { increments_counter: has_sign_count, ..Authenticator::new(1) };
+        visitor.register(&mut key).await;
+        let options = visitor.start_sign_in().await;
+        let response = key.get(&options, ORIGIN, |_| {});
+        let requests = (0..50).map(|_| {
+            let visitor = visitor.clone();
+            let response = response.clone();
+            async move { visitor.submit_assertion(&response).await }
+        });
+        let results = concurrently(requests.collect()).await;
+        assert_eq!(results.iter().filter(|response| response.is_ok()).count(), 1);
+        for rejected in results.into_iter().filter(Result::is_err) {
+            let reason = refusal(rejected);
+            assert!(
+                matches!(reason, Refusal::BadAssertion(KeyResponseError::NoCeremony) | Refusal::Throttled { .. }),
+                "{reason:?}"
+            );
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+async fn concurrent_copies_of_registration_succeed_once() {
+    let visitor = Visitor::start().await;
+    let options = visitor.start_registration().await;
+    let response = Authenticator::new(1).create(&options, ORIGIN, |_| {});
+    let requests = (0..50).map(|_| {
+        let visitor = visitor.clone();
+        let response = response.clone();
+        async move { visitor.submit_registration(&response).await }
+    });
+    let results = concurrently(requests.collect()).await;
+    assert_eq!(results.iter().filter(|response| response.is_ok()).count(), 1);
+    assert_eq!(visitor.keys().await.len(), 1);
+}
+
+#[tokio::test]
+async fn overlapping_ceremonies_in_two_tabs_both_succeed() {
+    let first_tab = Visitor::start().await;
+    let other = first_tab.clone();
+    let mut first = Authenticator::new(1);
+    let mut second = Authenticator::new(2);
+    let first_options = first_tab.start_registration().await;
+    let second_options = other.start_registration().await;
+    done(other.submit_registration(&second.create(&second_options, ORIGIN, |_| {})).await);
+    done(first_tab.submit_registration(&first.create(&first_options, ORIGIN, |_| {})).await);
+    let first_options = first_tab.start_sign_in().await;
+    let second_options = other.start_sign_in().await;
+    done(other.submit_assertion(&second.get(&second_options, ORIGIN, |_| {})).await);
+    done(first_tab.submit_assertion(&first.get(&first_options, ORIGIN, |_| {})).await);
+    let handles: Vec<_> = first_tab.keys().await.into_iter().map(|key| key.state.user_handle).collect();
+    assert_eq!(handles[0], handles[1]);
+}
+
+#[tokio::test]
+async fn rejected_response_consumes_ceremony() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    let options = visitor.start_sign_in().await;
+    let broken = key.get(&options, ORIGIN, |draft| draft.flags = 0);
+    assert_eq!(key_error(visitor.submit_assertion(&broken).await), KeyResponseError::UserNotPresent);
+    let valid = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_assertion(&valid).await), KeyResponseError::NoCeremony);
+
+    let options = visitor.start_registration().await;
+    let mut new = Authenticator::new(2);
+    let broken = new.create(&options, ORIGIN, |draft| draft.flags &= !1);
+    assert_eq!(key_error(visitor.submit_registration(&broken).await), KeyResponseError::UserNotPresent);
+    let valid = new.create(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_registration(&valid).await), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn challenge_expires_after_five_minutes() {
+    for (millis, is_accepted) in [(299_999, true), (300_000, false)] {
+        let delay = Duration::from_millis(millis);
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator::new(1);
+        let options = visitor.start_registration().await;
+        visitor.app.clock.advance(delay);
+        let response = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
+        if !is_accepted {
+            assert_eq!(key_error(response), KeyResponseError::NoCeremony);
+            visitor.register(&mut key).await;
+        }
+        let options = visitor.start_sign_in().await;
+        visitor.app.clock.advance(delay);
+        let response = visitor.submit_assertion(&key.get(&options, ORIGIN, |_| {})).await;
+        assert_eq!(response.is_ok(), is_accepted);
+    }
+}
+
+#[tokio::test]
+async fn ceremony_is_bound_to_its_session() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
+    let mut key = Authenticator::new(1);
+    let options = ada.start_registration().await;
+    let response = key.create(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(eve.submit_registration(&response).await), KeyResponseError::NoCeremony);
+    assert!(eve.keys().await.is_empty());
+    done(ada.submit_registration(&response).await);
+
+    eve.register(&mut Authenticator::new(2)).await;
+    let options = ada.start_sign_in().await;
+    let response = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(eve.submit_assertion(&response).await), KeyResponseError::NoCeremony);
+    done(ada.submit_assertion(&response).await);
+}
+
+#[tokio::test]
+async fn registration_challenge_is_rejected_for_authentication() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    let mut options = visitor.start_registration().await;
+    options["publicKey"]["rpId"] = options["publicKey"]["rp"]["id"].clone();
+    let response = key.get(&options, ORIGIN, |_| {});
+    assert_eq!(key_error(visitor.submit_assertion(&response).await), KeyResponseError::NoCeremony);
+}
+
+#[tokio::test]
+async fn challenges_are_rate_limited_but_not_counted_as_failures() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    for _ in 0..50 {
+        visitor.start_sign_in().await;
+    }
+    visitor.sign_in(&mut key).await;
+    let until = loop {
+        match visitor.app.portal.security_keys.begin_authentication(&visitor.context).await {
+            Ok(_) => {}
+            Err(UseCaseError::Refused(Refusal::TooManyChallenges { until })) => break until,
+            Err(other) => panic!("{other:?}"),
+        }
+    };
+    visitor.app.clock.set(until);
+    visitor.sign_in(&mut key).await;
+}
+
+#[tokio::test]
+async fn five_invalid_assertions_trigger_backoff() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    for _ in 0..5 {
+        assert_eq!(
+            key_error(visitor.try_sign_in(&mut key, |draft| draft.flags = 0).await),
+            KeyResponseError::UserNotPresent
+        );
+    }
+    let throttled = refusal(visitor.try_sign_in(&mut key, |_| {}).await);
+    let Refusal::Throttled { until } = throttled else { panic!("{throttled:?}") };
+    visitor.app.clock.set(until);
+    visitor.sign_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
+}

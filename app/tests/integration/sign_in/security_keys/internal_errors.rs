@@ -1,0 +1,73 @@
+//! Server-side failures are reported as internal errors, not as invalid responses.
+
+use postern_core::engine::{InternalError, UseCaseError};
+use postern_core::factor::security_key::{
+    AuthenticationCeremony, AuthenticationResponse, KeyVerificationError, RegistrationCeremony, RegistrationResponse,
+    RelyingParty, State, UserEntity, verify_assertion, verify_registration,
+};
+use postern_core::model::Refusal;
+use postern_core::testing::Authenticator;
+use serde_json::{Value, json};
+
+use crate::sign_in::security_keys::setup::ORIGIN;
+
+fn rp() -> RelyingParty {
+    RelyingParty::from_origin("Door", ORIGIN)
+}
+
+fn begin_registration() -> (RegistrationCeremony, Value) {
+    let user = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
+    let (ceremony, options) = RegistrationCeremony::begin(rp(), user, &[]).expect("options");
+    (ceremony, serde_json::to_value(options).expect("JSON"))
+}
+
+fn registered(key: &mut Authenticator) -> State {
+    let (ceremony, options) = begin_registration();
+    let response = key.create(&options, ORIGIN, |_| {}).to_string();
+    verify_registration(&ceremony, &RegistrationResponse::parse(&response).expect("a valid response"))
+        .expect("registered")
+}
+
+fn assert_internal_error<T: std::fmt::Debug>(outcome: Result<T, KeyVerificationError>) {
+    let error = outcome.expect_err("an internal error");
+    let mapped: UseCaseError = UseCaseError::from_key_error(error, Refusal::BadAssertion);
+    assert!(matches!(mapped, UseCaseError::InternalError(InternalError::SecurityKeyLibrary(_))), "{mapped:?}");
+}
+
+#[test]
+fn unreadable_stored_key_is_internal_error() {
+    let mut key = Authenticator::new(1);
+    let stored = registered(&mut key);
+    let truncated = stored.public_key[..stored.public_key.len() - 1].to_vec();
+    for public_key in [Vec::new(), vec![1, 2, 3], truncated] {
+        let damaged = State { public_key, ..stored.clone() };
+        let (ceremony, options) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(&damaged)).expect("options");
+        let options = serde_json::to_value(options).expect("JSON");
+        let response = key.get(&options, ORIGIN, |_| {}).to_string();
+        assert_internal_error(verify_assertion(
+            &ceremony,
+            &damaged,
+            &AuthenticationResponse::parse(&response).expect("a valid response"),
+        ));
+    }
+}
+
+/// Simulates a `webauthn-rs` upgrade that changes how stored ceremony state is interpreted.
+#[test]
+fn inconsistent_ceremony_state_is_internal_error() {
+    let (ceremony, options) = begin_registration();
+    let mut changed = serde_json::to_value(&ceremony).expect("JSON");
+    changed["state"]["rs"]["challenge"] = json!("AAAAAAAAAAAAAAAAAAAAAA");
+    let changed: RegistrationCeremony = serde_json::from_value(changed).expect("a ceremony");
+    let response = Authenticator::new(1).create(&options, ORIGIN, |_| {}).to_string();
+    let response = RegistrationResponse::parse(&response).expect("a valid response");
+    verify_registration(&ceremony, &response).expect("registered");
+    assert_internal_error(verify_registration(&changed, &response));
+}
+
+#[test]
+fn invalid_configured_origin_is_internal_error() {
+    let rp = RelyingParty { origin: "door".to_owned(), ..rp() };
+    let error = AuthenticationCeremony::begin(rp, &[]).expect_err("no origin");
+    assert!(matches!(InternalError::from(error), InternalError::SecurityKeyLibrary(_)));
+}

@@ -1,0 +1,382 @@
+//! WebAuthn registration: valid responses and each reason for rejection.
+
+use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::testing::{
+    ATTESTED, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT, RegistrationDraft, VERIFIED,
+};
+use serde_cbor_2::Value as Cbor;
+use serde_json::json;
+
+use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+
+/// Asserts that registration fails with `expected` and stores nothing if `change` is applied, and succeeds otherwise.
+async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut RegistrationDraft)) {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    assert_eq!(key_error(visitor.try_register(&mut key, change).await), expected);
+    assert!(visitor.keys().await.is_empty());
+    visitor.register(&mut key).await;
+}
+
+#[tokio::test]
+async fn registration_stores_credential_without_raising_level() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator { transports: vec!["usb", "nfc"], backup: BACKUP_ELIGIBLE, ..Authenticator::new(1) };
+    let options = visitor.start_registration().await;
+    let added = done(visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await);
+    assert_eq!(added.name, "Security key");
+    let [stored] = <[_; 1]>::try_from(visitor.keys().await).expect("one key");
+    assert_eq!(stored.record.id, added.id);
+    assert!(stored.record.confirmed_at.is_some() && stored.record.last_used_at.is_none());
+    let state = stored.state;
+    assert_eq!(state.credential_id, key.id);
+    assert_eq!((state.count, state.verified_at_registration), (1, true));
+    assert_eq!((state.backup_eligible, state.backed_up), (true, false));
+    assert_eq!(state.transports, ["usb", "nfc"]);
+    assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
+    assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
+    let session_state = done(visitor.app.portal.users.load_session_state(&visitor.context).await);
+    assert_eq!(session_state.level.number(), 0);
+}
+
+#[tokio::test]
+async fn creation_options_allow_any_authenticator_and_hold_no_personal_data() {
+    let app = TestApp::open().await;
+    let visitor = app.visitor().await;
+    let first = visitor.start_registration().await["publicKey"].take();
+    assert_eq!(first["rp"], json!({ "id": "door.example.org", "name": "Postern" }));
+    assert_eq!(first["attestation"], "none");
+    let selection = json!({ "residentKey": "preferred", "requireResidentKey": false, "userVerification": "preferred" });
+    assert_eq!(first["authenticatorSelection"], selection);
+    assert_eq!(
+        first["pubKeyCredParams"],
+        json!([{ "type": "public-key", "alg": -7 }, { "type": "public-key", "alg": -257 }])
+    );
+    assert_eq!(first["timeout"], 300_000);
+    assert_eq!(first["excludeCredentials"], json!([]));
+    assert!(first.get("extensions").is_none() && first.get("hints").is_none());
+    assert_eq!((&first["user"]["name"], &first["user"]["displayName"]), (&json!("visitor"), &json!("visitor")));
+    let bytes =
+        |text: &serde_json::Value| data_encoding::BASE64URL_NOPAD.decode(text.as_str().expect("text").as_bytes());
+    assert!(bytes(&first["user"]["id"]).expect("bytes").len() >= 16);
+    assert!(bytes(&first["challenge"]).expect("bytes").len() >= 16);
+
+    let second = visitor.start_registration().await["publicKey"].take();
+    assert_eq!(first["user"]["id"], second["user"]["id"], "one for all keys of a user");
+    assert_ne!(first["challenge"], second["challenge"]);
+    let other = app.visitor().await.start_registration().await["publicKey"].take();
+    assert_ne!(first["user"]["id"], other["user"]["id"]);
+}
+
+#[tokio::test]
+async fn registration_accepts_synced_keys_and_keys_without_user_verification() {
+    let visitor = Visitor::start().await;
+    visitor.register(&mut Authenticator { verifies_user: false, ..Authenticator::new(1) }).await;
+    visitor
+        .register(&mut Authenticator {
+            increments_counter: false,
+            backup: BACKUP_ELIGIBLE | BACKED_UP,
+            ..Authenticator::new(2)
+        })
+        .await;
+    let verified: Vec<bool> = visitor.keys().await.iter().map(|key| key.state.verified_at_registration).collect();
+    assert_eq!(verified, [false, true]);
+}
+
+#[tokio::test]
+async fn wrong_type_origin_or_rp_id_is_rejected() {
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.get")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
+    for origin in [
+        "https://door.example.org.evil.example",
+        "https://evil.example",
+        "http://door.example.org",
+        "https://door.example.org:8443",
+        "https://door.example.org/",
+        "https://door.example.org/path",
+        "https://sub.door.example.org",
+        "HTTPS://door.example.org",
+        "null",
+        "",
+    ] {
+        assert_rejected(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
+    }
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| {
+        draft.client_data["topOrigin"] = json!("https://evil.example");
+    })
+    .await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["topOrigin"] = json!(ORIGIN)).await;
+    assert_rejected(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "evil.example".to_owned()).await;
+}
+
+#[tokio::test]
+async fn missing_user_presence_is_rejected() {
+    assert_rejected(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
+}
+
+#[tokio::test]
+async fn mismatched_credential_ids_are_rejected() {
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.id = vec![9; 32]).await;
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| {
+        draft.id = vec![];
+        draft.envelope["id"] = json!("");
+        draft.envelope["rawId"] = json!("");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn credential_id_is_limited_to_1023_bytes() {
+    for (length, fits) in [(1023, true), (1024, false)] {
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator { id: vec![7; length], ..Authenticator::new(1) };
+        let response = visitor.try_register(&mut key, |_| {}).await;
+        if fits {
+            done(response);
+            visitor.sign_in(&mut key).await;
+        } else {
+            assert_eq!(key_error(response), KeyResponseError::CredentialIdTooLong);
+        }
+    }
+}
+
+#[tokio::test]
+async fn invalid_attestation_statement_is_rejected() {
+    let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.statement = statement()).await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| {
+        draft.format = "packed";
+        draft.statement = statement();
+    })
+    .await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "fido-u2f").await;
+    assert_rejected(KeyResponseError::InvalidAttestation, |draft| draft.format = "made-up").await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
+}
+
+#[tokio::test]
+async fn trailing_bytes_are_rejected() {
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.object_trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| {
+        draft.flags |= EXTENSIONS;
+        draft.trailing = vec![0xa0, 0];
+    })
+    .await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| {
+        draft.flags |= EXTENSIONS;
+        draft.trailing = vec![0x80];
+    })
+    .await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags &= !ATTESTED).await;
+}
+
+#[tokio::test]
+async fn well_formed_unrequested_extensions_are_ignored() {
+    let visitor = Visitor::start().await;
+    let add_extension = |draft: &mut RegistrationDraft| {
+        draft.flags |= EXTENSIONS;
+        draft.trailing = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
+    };
+    done(visitor.try_register(&mut Authenticator::new(1), add_extension).await);
+}
+
+#[tokio::test]
+async fn reserved_or_inconsistent_flags_are_rejected() {
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_rejected(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
+}
+
+#[tokio::test]
+async fn unsupported_algorithm_or_curve_is_rejected() {
+    let int = Cbor::Integer;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256 with an EC key
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
+    assert_rejected(KeyResponseError::Algorithm, |draft| draft.public_key = int(7)).await;
+}
+
+fn rsa_key(modulus: Vec<u8>, exponent: &[u8]) -> Cbor {
+    let members = [
+        (1, Cbor::Integer(3)),
+        (3, Cbor::Integer(-257)),
+        (-1, Cbor::Bytes(modulus)),
+        (-2, Cbor::Bytes(exponent.into())),
+    ];
+    Cbor::Map(members.map(|(label, value)| (Cbor::Integer(label), value)).into())
+}
+
+/// `vectors.rs` signs in with a key of 3,482 bits.
+#[tokio::test]
+async fn rsa_keys_of_2048_to_4096_bits_are_registered() {
+    for bits in [2048, 3072, 4096] {
+        let visitor = Visitor::start().await;
+        let key = rsa_key(vec![0xff; bits / 8], &[1, 0, 1]);
+        let registered = visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key = key).await;
+        assert!(registered.is_ok(), "{bits}");
+    }
+}
+
+#[tokio::test]
+async fn unsupported_rsa_parameters_are_named_as_the_reason() {
+    let f4 = [1, 0, 1].as_slice();
+    for (modulus, exponent) in
+        [(vec![0xff; 128], f4), (vec![0xff; 513], f4), (vec![0xfe; 384], f4), (vec![0xff; 384], &[3])]
+    {
+        assert_rejected(KeyResponseError::RsaParameters, |draft| draft.public_key = rsa_key(modulus, exponent)).await;
+    }
+}
+
+/// Returns the CBOR map entries of a P-256 COSE key in CTAP2 canonical order: type, algorithm, curve, x, y.
+fn cose_entries(key: &Authenticator) -> [Vec<u8>; 5] {
+    let mut draft = None;
+    let options = json!({ "publicKey": { "challenge": "AAAA", "rp": { "id": "x" }, "user": { "id": "AA" } } });
+    key.clone().create(&options, ORIGIN, |registering| draft = Some(registering.public_key.clone()));
+    let bytes = serde_cbor_2::to_vec(&draft.expect("a key")).expect("CBOR");
+    assert_eq!((bytes[0], bytes.len()), (0xa5, 77));
+    [&bytes[1..3], &bytes[3..5], &bytes[5..7], &bytes[7..42], &bytes[42..77]].map(<[u8]>::to_vec)
+}
+
+#[tokio::test]
+async fn public_key_is_stored_canonically_and_extra_cose_parameters_are_rejected() {
+    let [kind, algorithm, curve, x, y] = cose_entries(&Authenticator::new(1));
+    let canonical = [&[0xa5][..], &kind, &algorithm, &curve, &x, &y].concat();
+    let with_parameter =
+        |member: i128, value: Cbor| move |draft: &mut RegistrationDraft| draft.set_in_key(member, value);
+    // Private-use and optional COSE key parameters are rejected.
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(2, Cbor::Bytes(vec![7; 8]))).await;
+    assert_rejected(KeyResponseError::PublicKeyForm, with_parameter(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
+    for (bytes, label) in [
+        ([&[0xa6][..], &kind, &canonical[1..]].concat(), "a member twice"),
+        ([&[0xbf][..], &canonical[1..], &[0xff]].concat(), "a map of indefinite length"),
+        (
+            [&[0xa5][..], &kind, &algorithm, &curve, &[0x21, 0x5f], &x[1..], &[0xff], &y].concat(),
+            "bytes of indefinite length",
+        ),
+        ([&[0xc0][..], &canonical].concat(), "a tag"),
+        ([&[0xa5, 0x01, 0x18, 0x02][..], &canonical[3..]].concat(), "a number longer than it has to be"),
+    ] {
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator::new(1);
+        let result = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
+        assert!(
+            matches!(
+                key_error(result),
+                KeyResponseError::PublicKeyForm | KeyResponseError::Malformed | KeyResponseError::Algorithm
+            ),
+            "{label}"
+        );
+        assert!(visitor.keys().await.is_empty(), "{label}");
+    }
+    // The order of COSE key parameters does not matter.
+    let visitor = Visitor::start().await;
+    let reordered = [&[0xa5][..], &y, &x, &curve, &algorithm, &kind].concat();
+    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key_bytes = Some(reordered)).await);
+    assert_eq!(visitor.keys().await[0].state.public_key, canonical);
+    visitor.sign_in(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
+}
+
+/// Uses the maximum number of keys and the maximum size of each field.
+#[tokio::test]
+async fn largest_visitor_record_is_under_32_kib() {
+    let visitor = Visitor::start().await;
+    for seed in 1..=10 {
+        let mut key = Authenticator { id: vec![seed; 1023], ..Authenticator::new(seed) };
+        key.transports = vec!["aaaaaaaaaaaaaaaa", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
+        let options = visitor.start_registration().await;
+        let response = key.create(&options, ORIGIN, |_| {});
+        let parsed = postern_core::factor::security_key::RegistrationResponse::parse(&response.to_string())
+            .expect("a valid response");
+        let name = "\u{1f511}".repeat(40);
+        done(visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await);
+    }
+    let record_key = postern_app::users::tables::user(visitor.context.session.user);
+    let now = visitor.app.portal.backend.now();
+    let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
+    let bytes = stored.expect("a record").value.len();
+    println!("a visitor's record with 10 keys of the greatest size: {bytes} bytes");
+    assert!(bytes < 32 * 1024, "{bytes}");
+}
+
+#[tokio::test]
+async fn invalid_base64url_or_padded_challenge_is_rejected() {
+    let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["rawId"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::NoCeremony, |draft| {
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"]);
+    })
+    .await;
+    for member in ["clientDataJSON", "attestationObject"] {
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(null)).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAAA")).await;
+    }
+}
+
+#[tokio::test]
+async fn key_can_be_registered_again_only_after_removal() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    let first = visitor.register(&mut key).await;
+    let options = visitor.start_registration().await;
+    let excluded =
+        json!([{ "type": "public-key", "id": data_encoding::BASE64URL_NOPAD.encode(&key.id), "transports": ["usb"] }]);
+    assert_eq!(options["publicKey"]["excludeCredentials"], excluded);
+    let again = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
+    assert_eq!(refusal(again), Refusal::AlreadyEnrolled);
+    assert_eq!(visitor.keys().await.len(), 1);
+
+    visitor.sign_in(&mut key).await;
+    visitor.remove(first).await;
+    let second = visitor.register(&mut key).await;
+    assert_ne!(first, second);
+    visitor.sign_in(&mut key).await;
+}
+
+#[tokio::test]
+async fn key_is_named_after_provider_or_form_and_numbered_only_if_name_is_taken() {
+    let google = 0xea9b_8d66_4d01_1d21_3ce4_b6b4_8cb5_75d4_u128.to_be_bytes();
+    let cases = [
+        (google, "internal", "Google Password Manager"),
+        ([0; 16], "usb", "Security key"),
+        ([7; 16], "internal", "Passkey"),
+        (google, "hybrid", "Google Password Manager 2"),
+        ([0; 16], "hybrid", "Passkey 2"),
+        ([7; 16], "nfc", "Security key 2"),
+    ];
+    let visitor = Visitor::start().await;
+    for (seed, (aaguid, transport, name)) in (1..).zip(cases) {
+        let mut key = Authenticator { transports: vec![transport], ..Authenticator::new(seed) };
+        assert_eq!(done(visitor.try_register(&mut key, |draft| draft.aaguid = aaguid).await).name, name);
+    }
+}
+
+#[tokio::test]
+async fn visitor_is_limited_to_ten_keys_with_numbered_names() {
+    let visitor = Visitor::start().await;
+    for seed in 1..=10 {
+        visitor.register(&mut Authenticator::new(seed)).await;
+    }
+    assert_eq!(visitor.keys().await.last().map(|key| key.record.name.clone()).as_deref(), Some("Security key 10"));
+    let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.context, None).await;
+    assert!(matches!(one_more, Err(postern_core::engine::UseCaseError::Refused(Refusal::TooManyKeys))));
+}
+
+#[tokio::test]
+async fn user_verification_flag_is_stored() {
+    let visitor = Visitor::start().await;
+    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.flags &= !VERIFIED).await);
+    assert!(!visitor.keys().await[0].state.verified_at_registration);
+}

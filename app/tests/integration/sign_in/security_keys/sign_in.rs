@@ -1,0 +1,290 @@
+//! WebAuthn authentication: valid assertions and each reason for rejection.
+
+use postern_core::model::{KeyResponseError, Refusal};
+use postern_core::testing::{ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT};
+use serde_json::json;
+
+use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+
+/// Asserts that sign-in fails with `expected` and leaves the stored credential unchanged if `change` is applied, and
+/// succeeds otherwise.
+async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut AssertionDraft)) {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    let before = visitor.keys().await[0].state.clone();
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, change).await), expected);
+    let after = visitor.keys().await.remove(0);
+    assert_eq!((after.state, after.record.last_used_at), (before, None));
+    visitor.sign_in(&mut key).await;
+}
+
+#[tokio::test]
+async fn valid_assertion_updates_stored_key() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    let id = visitor.register(&mut key).await;
+    let accepted = visitor.sign_in(&mut key).await;
+    assert_eq!((accepted.factor, accepted.confirmed_now), (id, false));
+    let stored = visitor.keys().await.remove(0);
+    assert_eq!((stored.state.count, stored.state.verified), (2, true));
+    assert!(stored.record.last_used_at.is_some());
+}
+
+#[tokio::test]
+async fn allow_credentials_lists_only_current_users_keys() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
+    let mut keys = [Authenticator::new(1), Authenticator { transports: vec!["internal"], ..Authenticator::new(2) }];
+    ada.register(&mut keys[0]).await;
+    ada.register(&mut keys[1]).await;
+    eve.register(&mut Authenticator::new(3)).await;
+    let options = ada.start_sign_in().await["publicKey"].take();
+    assert_eq!((&options["rpId"], &options["userVerification"]), (&json!("door.example.org"), &json!("preferred")));
+    let id = |key: &Authenticator| data_encoding::BASE64URL_NOPAD.encode(&key.id);
+    let allowed = json!([
+        { "type": "public-key", "id": id(&keys[0]), "transports": ["usb"] },
+        { "type": "public-key", "id": id(&keys[1]), "transports": ["internal"] },
+    ]);
+    assert_eq!(options["allowCredentials"], allowed);
+}
+
+#[tokio::test]
+async fn authentication_without_key_is_rejected() {
+    let visitor = Visitor::start().await;
+    let result = visitor.app.portal.security_keys.begin_authentication(&visitor.context).await.map(|_| ());
+    assert_eq!(refusal(result), Refusal::NotEnrolled);
+}
+
+#[tokio::test]
+async fn wrong_type_origin_or_rp_id_is_rejected() {
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("webauthn.create")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.client_data["type"] = json!("payment.get")).await;
+    assert_rejected(KeyResponseError::TypeMismatch, |draft| draft.envelope["type"] = json!("password")).await;
+    for origin in [
+        "https://evil.example",
+        "http://door.example.org",
+        "https://door.example.org:8443",
+        "https://door.example.org/",
+        "https://door.example.org/a",
+        "https://sub.door.example.org",
+        "https://DOOR.example.org",
+    ] {
+        assert_rejected(KeyResponseError::OriginMismatch, |draft| draft.client_data["origin"] = json!(origin)).await;
+    }
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| draft.client_data["crossOrigin"] = json!(true)).await;
+    assert_rejected(KeyResponseError::CrossOrigin, |draft| {
+        draft.client_data["topOrigin"] = json!("https://evil.example");
+    })
+    .await;
+    assert_rejected(KeyResponseError::RpIdMismatch, |draft| draft.rp_id = "example.org".to_owned()).await;
+}
+
+#[tokio::test]
+async fn missing_user_presence_is_rejected() {
+    assert_rejected(KeyResponseError::UserNotPresent, |draft| draft.flags &= !PRESENT).await;
+}
+
+#[tokio::test]
+async fn mismatched_credential_ids_are_rejected() {
+    assert_rejected(KeyResponseError::CredentialIdMismatch, |draft| draft.envelope["id"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::UnknownKey, |draft| draft.envelope["rawId"] = json!("AAAA")).await;
+    assert_rejected(KeyResponseError::UnknownKey, |draft| {
+        draft.envelope["id"] = json!("AAAA");
+        draft.envelope["rawId"] = json!("AAAA");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn user_handle_must_match_or_be_absent() {
+    assert_rejected(KeyResponseError::UserHandleMismatch, |draft| {
+        draft.envelope["response"]["userHandle"] = json!("AAAA");
+    })
+    .await;
+    for missing in [false, true] {
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator::new(1);
+        visitor.register(&mut key).await;
+        let omit_user_handle = |draft: &mut AssertionDraft| {
+            let response = draft.envelope["response"].as_object_mut().expect("a response");
+            if missing {
+                response.remove("userHandle");
+            } else {
+                response.insert("userHandle".to_owned(), json!(null));
+            }
+        };
+        done(visitor.try_sign_in(&mut key, omit_user_handle).await);
+    }
+}
+
+#[tokio::test]
+async fn trailing_bytes_are_rejected() {
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| draft.trailing = vec![0]).await;
+    assert_rejected(KeyResponseError::TrailingBytes, |draft| {
+        draft.flags |= EXTENSIONS;
+        draft.trailing = vec![0xa0, 0xa0];
+    })
+    .await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.flags |= ATTESTED).await;
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    let well_formed = |draft: &mut AssertionDraft| {
+        draft.flags |= EXTENSIONS;
+        draft.trailing = vec![0xa0];
+    };
+    done(visitor.try_sign_in(&mut key, well_formed).await);
+}
+
+#[tokio::test]
+async fn reserved_or_inconsistent_flags_are_rejected() {
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_rejected(KeyResponseError::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_rejected(KeyResponseError::InvalidBackupFlags, |draft| draft.flags |= BACKED_UP).await;
+}
+
+#[tokio::test]
+async fn backup_eligibility_can_be_gained_but_not_lost() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    visitor.sign_in(&mut key).await;
+    let events = visitor.events().await;
+    // Simulates a move to a password manager: synced, and without a sign count.
+    key.backup = BACKUP_ELIGIBLE | BACKED_UP;
+    key.increments_counter = false;
+    key.count = 0;
+    visitor.sign_in(&mut key).await;
+    let stored = visitor.keys().await.remove(0).state;
+    assert!(stored.backup_eligible && stored.backed_up);
+    assert_eq!(visitor.events().await, events + 2, "it passed, and it became synced");
+    // Unlike backup eligibility, the backup state flag may be cleared again.
+    key.backup = BACKUP_ELIGIBLE;
+    visitor.sign_in(&mut key).await;
+    assert!(!visitor.keys().await.remove(0).state.backed_up);
+    key.backup = 0;
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, |_| {}).await), KeyResponseError::BackupWithdrawn);
+    assert!(KeyResponseError::BackupWithdrawn.to_string().contains("register it again"));
+    assert!(visitor.keys().await.remove(0).state.backup_eligible, "nothing changed by that");
+}
+
+#[tokio::test]
+async fn newly_synced_key_is_accepted_and_recorded_together_or_not_at_all() {
+    for calls in 0..50 {
+        let visitor = Visitor::start().await;
+        let mut key = Authenticator::new(1);
+        visitor.register(&mut key).await;
+        key.backup = BACKUP_ELIGIBLE | BACKED_UP;
+        let answer = key.get(&visitor.start_sign_in().await, ORIGIN, |_| {});
+        let before = visitor.app.store.calls();
+        visitor.app.store.fail_after(calls);
+        let accepted = visitor.submit_assertion(&answer).await.is_ok();
+        let ran_without_failure = visitor.app.store.calls() - before <= calls;
+        visitor.app.store.set_down(false);
+        assert_eq!(accepted, visitor.keys().await[0].state.backed_up, "failure after {calls} store calls");
+        if ran_without_failure {
+            assert!(accepted && calls > 0);
+            return;
+        }
+    }
+    panic!("more than 50 store calls");
+}
+
+#[tokio::test]
+async fn synced_key_with_lower_sign_count_is_accepted_and_logged() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator { backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(1) };
+    visitor.register(&mut key).await;
+    for count in [900, 3, 0, 0] {
+        done(visitor.try_sign_in(&mut key, |draft| draft.count = count).await);
+    }
+    // One enrolment, four verifications, and two counter warnings (3 and the first 0).
+    assert_eq!(visitor.events().await, 1 + 4 + 2);
+}
+
+#[tokio::test]
+async fn empty_user_handle_is_treated_as_absent() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    done(visitor.try_sign_in(&mut key, |draft| draft.envelope["response"]["userHandle"] = json!("")).await);
+    let other = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = json!("AA");
+    assert_eq!(key_error(visitor.try_sign_in(&mut key, other).await), KeyResponseError::UserHandleMismatch);
+}
+
+#[tokio::test]
+async fn wrong_key_or_altered_data_fails_signature_check() {
+    let visitor = Visitor::start().await;
+    let mut key = Authenticator::new(1);
+    visitor.register(&mut key).await;
+    let mut other = Authenticator { id: key.id.clone(), user_handle: key.user_handle.clone(), ..Authenticator::new(2) };
+    other.count = 5;
+    assert_eq!(key_error(visitor.try_sign_in(&mut other, |_| {}).await), KeyResponseError::Signature);
+    for (member, text) in [("signature", "AAAA"), ("signature", "")] {
+        let broken = |draft: &mut AssertionDraft| draft.envelope["response"][member] = json!(text);
+        assert_eq!(key_error(visitor.try_sign_in(&mut key, broken).await), KeyResponseError::Signature);
+    }
+    // Tampers with the sign count after signing.
+    let options = visitor.start_sign_in().await;
+    let mut answer = key.get(&options, ORIGIN, |_| {});
+    let data = answer["response"]["authenticatorData"].as_str().expect("text").as_bytes();
+    let mut data = data_encoding::BASE64URL_NOPAD.decode(data).expect("bytes");
+    data[36] += 1;
+    answer["response"]["authenticatorData"] = json!(data_encoding::BASE64URL_NOPAD.encode(&data));
+    assert_eq!(key_error(visitor.submit_assertion(&answer).await), KeyResponseError::Signature);
+    visitor.sign_in(&mut key).await;
+}
+
+#[tokio::test]
+async fn invalid_base64url_or_padded_challenge_is_rejected() {
+    let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
+    assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["id"] = json!("AAA*")).await;
+    assert_rejected(KeyResponseError::NoCeremony, |draft| {
+        draft.client_data["challenge"] = padded(&draft.client_data["challenge"]);
+    })
+    .await;
+    for member in ["clientDataJSON", "authenticatorData", "signature", "userHandle"] {
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!("AAA*")).await;
+        assert_rejected(KeyResponseError::Malformed, |draft| draft.envelope["response"][member] = json!(7)).await;
+    }
+    assert_rejected(KeyResponseError::Malformed, |draft| {
+        draft.envelope["response"]["authenticatorData"] = json!("AAAA");
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn user_verification_is_optional_and_stored_per_assertion() {
+    let visitor = Visitor::start().await;
+    for (seed, at_registration) in [(1, true), (2, false)] {
+        let mut key = Authenticator { verifies_user: at_registration, ..Authenticator::new(seed) };
+        let id = visitor.register(&mut key).await;
+        for verifies in [true, false, false, true] {
+            key.verifies_user = verifies;
+            visitor.sign_in(&mut key).await;
+            let keys = visitor.keys().await;
+            let stored = keys.iter().find(|key| key.record.id == id).expect("the key");
+            assert_eq!((stored.state.verified, stored.state.verified_at_registration), (verifies, at_registration));
+        }
+    }
+}
+
+#[tokio::test]
+async fn removed_key_and_other_users_key_are_rejected() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    let eve = app.visitor().await;
+    let mut ada_key = Authenticator::new(1);
+    let mut eve_key = Authenticator::new(2);
+    let mut second = Authenticator::new(3);
+    let first = ada.register(&mut ada_key).await;
+    ada.register(&mut second).await;
+    eve.register(&mut eve_key).await;
+    assert_eq!(key_error(ada.try_sign_in(&mut eve_key, |_| {}).await), KeyResponseError::UnknownKey);
+    ada.remove(first).await;
+    assert_eq!(key_error(ada.try_sign_in(&mut ada_key, |_| {}).await), KeyResponseError::UnknownKey);
+    ada.sign_in(&mut second).await;
+}

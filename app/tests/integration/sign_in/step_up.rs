@@ -1,0 +1,217 @@
+//! Account changes require a recent verification (step-up).
+
+use postern_app::factors::totp::TotpStatus;
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::factor::totp::{KIND as TOTP, Setting};
+use postern_core::factor::{hotp, security_key};
+use postern_core::model::{FactorKind, Refusal};
+use postern_core::testing::Authenticator;
+
+use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, totp, with_key, with_totp};
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code};
+
+fn step_up_refusal(with: &[FactorKind]) -> Refusal {
+    Refusal::StepUp { with: with.to_vec() }
+}
+
+/// Returns the account's second factors, or email if it has none.
+async fn step_up_kinds(ada: &Visitor) -> Vec<FactorKind> {
+    let mut kinds = ada.enrolled().await;
+    if kinds.len() > 1 {
+        kinds.retain(|kind| *kind != EMAIL);
+    }
+    kinds
+}
+
+/// Asserts that every account change requires step-up.
+async fn assert_needs_step_up(ada: &Visitor) {
+    let portal = &ada.app.portal;
+    let context = &ada.context;
+    let step_up = step_up_refusal(&step_up_kinds(ada).await);
+    if ada.factor(&TOTP).await.is_none() {
+        assert_eq!(portal.totp.begin_enrolment(context, Setting::default(), None).await.refusal(), step_up);
+    }
+    assert_eq!(portal.hotp.begin_enrolment(context, hotp::Setting::default(), None).await.refusal(), step_up);
+    assert_eq!(portal.security_keys.begin_registration(context, None).await.refusal(), step_up);
+    for kind in ada.enrolled().await.into_iter().filter(|kind| *kind != EMAIL) {
+        let id = ada.factor(&kind).await.expect("a factor");
+        assert_eq!(portal.users.rename_factor(context, id, "Mine").await.refusal(), step_up);
+        assert_eq!(portal.users.remove_factor(context, id).await.refusal(), step_up);
+    }
+    assert_eq!(portal.recovery_codes.generate(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.begin_address_change(context, BOB).await.refusal(), step_up);
+    assert_eq!(portal.accounts.finish_address_change(context, &code("123456")).await.refusal(), step_up);
+    assert_eq!(portal.accounts.end_other_sessions(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.export(context).await.refusal(), step_up);
+    assert_eq!(portal.accounts.delete(context, ADA, true).await.refusal(), step_up);
+}
+
+async fn step_up_by_email(ada: &Visitor) {
+    ada.app.advance(MINUTE);
+    ada.verify_address(ADA).await;
+}
+
+/// Advances the clock and completes step-up with an unused TOTP code.
+async fn step_up_by_totp(ada: &Visitor, phone: &Phone) {
+    ada.app.advance(MINUTE);
+    let correct_code = totp(&phone.code(ada.app.now()));
+    ada.app.portal.sign_in.step_up(&ada.context, &correct_code).await.done();
+}
+
+#[tokio::test]
+async fn changes_require_step_up_after_ten_minutes() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    step_up_by_totp(&ada, &phone).await;
+    app.advance(STEP_UP_WINDOW);
+    app.portal.accounts.export(&ada.context).await.done();
+    app.advance(MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    step_up_by_totp(&ada, &phone).await;
+    app.portal.accounts.export(&ada.context).await.done();
+}
+
+#[tokio::test]
+async fn email_code_does_not_satisfy_step_up_if_account_has_second_factor() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    step_up_by_email(&ada).await;
+    assert_needs_step_up(&ada).await;
+    step_up_by_totp(&ada, &phone).await;
+    ada.start_hotp().await;
+}
+
+#[tokio::test]
+async fn email_only_account_steps_up_with_email_code() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    step_up_by_email(&ada).await;
+    ada.start_totp().await;
+    app.portal.accounts.export(&ada.context).await.done();
+}
+
+#[tokio::test]
+async fn step_up_offers_email_only_if_account_has_no_second_factor() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let offered_kinds = async || {
+        let choices = app
+            .portal
+            .sign_in
+            .step_up_choices(&ada.context, &app.portal.users.load_session_state(&ada.context).await.done(), false)
+            .await
+            .done();
+        choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()
+    };
+    assert_eq!(offered_kinds().await, [EMAIL]);
+    ada.enrol_totp().await;
+    assert_eq!(offered_kinds().await, [TOTP]);
+}
+
+#[tokio::test]
+async fn security_key_satisfies_step_up() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    ada.step_up_with(&mut key).await;
+    ada.remove(&security_key::KIND).await.done();
+}
+
+#[tokio::test]
+async fn key_registration_finished_in_stale_session_requires_step_up() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    app.advance(STEP_UP_WINDOW);
+    let options = app.portal.security_keys.begin_registration(&ada.context, None).await.done();
+    let options = serde_json::to_value(options).expect("JSON");
+    let response = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
+    let response = security_key::RegistrationResponse::parse(&response).expect("a valid response");
+    app.advance(MILLISECOND);
+    let late = app.portal.security_keys.finish_registration(&ada.context, &response, None).await;
+    assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));
+    assert_eq!(ada.enrolled().await, [EMAIL]);
+}
+
+#[tokio::test]
+async fn stale_session_cannot_confirm_enrolment_of_other_session() {
+    let app = TestApp::open().await;
+    let stale = email_account(&app).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    let fresh = email_account(&app).await;
+    let phone = fresh.start_totp().await;
+    assert_eq!(stale.submit_current_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    let as_step_up = totp(&phone.code(app.now()));
+    assert_eq!(app.portal.sign_in.step_up(&stale.context, &as_step_up).await.refusal(), Refusal::NotEnrolled);
+    assert!(fresh.submit_current_totp(&phone).await.done().confirmed_now);
+}
+
+#[tokio::test]
+async fn step_up_applies_only_to_own_session() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    let other = app.visitor().await.sign_in_with_totp(&phone).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    step_up_by_totp(&ada, &phone).await;
+    assert_needs_step_up(&other).await;
+    app.portal.accounts.export(&ada.context).await.done();
+}
+
+#[tokio::test]
+async fn visitor_needs_no_step_up() {
+    let app = TestApp::open().await;
+    let visitor = app.visitor().await;
+    visitor.verify_address(ADA).await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    visitor.enrol_totp().await;
+    app.advance(STEP_UP_WINDOW + MILLISECOND);
+    visitor.enrol_hotp().await;
+    visitor.remove(&TOTP).await.done();
+    visitor.register(&mut Authenticator::new(1)).await;
+}
+
+#[tokio::test]
+async fn copied_cookie_ends_in_the_write_that_records_a_step_up() {
+    // The second proof raises neither the level nor the strength of the recent proofs.
+    for age in [STEP_UP_WINDOW * 2, STEP_UP_WINDOW / 2] {
+        let app = TestApp::open().await;
+        let (ada, mut key) = with_key(&app).await;
+        let thief = ada.with_copied_cookie();
+        app.advance(age);
+        assert!(thief.has_valid_session().await);
+
+        ada.step_up_with(&mut key).await;
+        assert_eq!(thief.try_register(&mut Authenticator::new(2)).await.refusal(), Refusal::NoSession);
+        assert!(ada.with_copied_cookie().has_valid_session().await, "the new cookie works");
+    }
+}
+
+#[tokio::test]
+async fn copied_cookie_ends_when_its_session_signs_in_again() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let thief = ada.with_copied_cookie();
+    app.advance(STEP_UP_WINDOW * 2);
+    let ada = ada.sign_in_with_passkey(&mut key).await;
+    assert!(ada.has_valid_session().await && !thief.has_valid_session().await);
+}
+
+#[tokio::test]
+async fn unconfirmed_secret_is_hidden_while_the_session_needs_a_step_up() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let shows_secret = async || {
+        let state = app.portal.users.load_session_state(&ada.context).await.done();
+        matches!(app.portal.totp.status(&state).done(), TotpStatus::Pending(_))
+    };
+    app.advance(MINUTE * 9);
+    ada.start_totp().await;
+    assert!(shows_secret().await);
+    app.advance(MINUTE * 2);
+    assert!(!shows_secret().await);
+    ada.step_up_with(&mut key).await;
+    assert!(shows_secret().await);
+}

@@ -1,0 +1,230 @@
+//! Forward auth: store calls per request, and validation of the forward auth cookie ("pass").
+
+use std::time::Duration;
+
+use postern_app::applications::{AccessVerdict, GateSettings, RemoteUser};
+use postern_app::backend::Settings;
+use postern_app::clients::ClientRefusal;
+use postern_app::gate::{Gate, GateRefusal, GateRequest, Identity, PassState, Result, UseCaseError};
+use postern_core::model::{FactorStrength, Network};
+use postern_core::rules::gate::{
+    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
+};
+use postern_core::rules::session_timeouts::SessionTimeouts;
+
+use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, email_account, with_key, with_totp};
+use crate::harness::oidc::{Client, declare};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor};
+use crate::sso::app_passwords::CALENDAR;
+
+const WIKI: &str = "https://wiki.example.org/";
+const CODE_HOST_URL: &str = "https://code.example.org/";
+
+/// Returns rules with one host per assurance level. Level 3 also requires a recent verification.
+fn settings() -> GateSettings {
+    let rule = |host: &str, level: u8| Rule {
+        hosts: vec![HostPattern::parse(host).expect(host)],
+        paths: Vec::new(),
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement {
+            max_age: (level == 3).then_some(STEP_UP_WINDOW),
+            ..Requirement::level(level)
+        }),
+    };
+    let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
+    let cookie_domains = vec!["example.org".to_owned()];
+    GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id }
+}
+
+fn gate(app: &TestApp) -> Gate {
+    app.declare_rules(settings());
+    app.portal.gate.clone()
+}
+
+fn target(url: &str) -> Target {
+    url.parse().expect(url)
+}
+
+/// Issues a forward auth cookie for the URL and returns its value.
+pub async fn pass(gate: &Gate, session: &Visitor, url: &str) -> String {
+    let state = session.app.portal.users.load_session_state(&session.context).await.done();
+    match gate.issue_pass(&target(url), &Method::get(), &state, Network::LOCAL).await {
+        Ok(pass) => pass.expect("it is not public").value,
+        Err(error) => panic!("no pass: {error:?}"),
+    }
+}
+
+pub async fn check(gate: &Gate, url: &str, passes: &[&str]) -> Result<Identity> {
+    let target = target(url);
+    let method = Method::get();
+    gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
+}
+
+async fn refusal(gate: &Gate, url: &str, passes: &[&str]) -> GateRefusal {
+    match check(gate, url, passes).await {
+        Err(UseCaseError::Refused(refusal)) => refusal,
+        other => panic!("not refused: {other:?}"),
+    }
+}
+
+#[tokio::test]
+async fn non_canonical_path_must_satisfy_all_rules_for_its_host() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let pass = pass(&gate, &ada, WIKI).await;
+    let url = "https://wiki.example.org/f/50%2510.txt";
+    assert!(check(&gate, url, &[&pass]).await.is_ok());
+    app.advance(MINUTE * 2);
+    let rule = |path: &str, level, max_age, allowed_members| Rule {
+        hosts: vec![HostPattern::parse("wiki.example.org").expect("a host")],
+        paths: vec![PathPrefix::parse(path).expect(path)],
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement { level, max_age, members: allowed_members, otherwise: None }),
+    };
+    let mut rules = vec![rule("/", 1, None, vec![Member::Everyone])];
+    for (added, reason) in [
+        (rule("/a", 1, Some(MINUTE), vec![Member::Everyone]), "factor too old"),
+        (rule("/b", 3, None, vec![Member::Everyone]), "level too low"),
+        (rule("/c", 1, None, vec![Member::Group("staff".parse().expect("a name"))]), "not allowed"),
+    ] {
+        rules.insert(rules.len() - 1, added);
+        let rules = Rules::new(rules.clone());
+        let cookie_domains = vec!["example.org".to_owned()];
+        app.declare_rules(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
+        assert_eq!(refusal(&gate, url, &[&pass]).await.name(), reason);
+        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+    }
+}
+
+#[tokio::test]
+async fn forward_auth_reads_once_per_request_and_writes_once_per_minute() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let pass = pass(&gate, &ada, WIKI).await;
+    let calls = async |passes: &[&str], is_allowed: bool| {
+        let before = app.store.calls();
+        assert_eq!(check(&gate, WIKI, passes).await.is_ok(), is_allowed);
+        app.store.calls() - before
+    };
+    // The first access to an application is audited.
+    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [3, 1]);
+    app.advance(MINUTE);
+    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [2, 1]);
+    assert_eq!([calls(&[], false).await, calls(&["made up", &pass[1..]], false).await], [0, 0]);
+    // Forward auth requests reset the session's idle timeout.
+    for _ in 0..3 {
+        app.advance(MINUTE * 59);
+        calls(&[&pass], true).await;
+    }
+    assert!(ada.has_valid_session().await);
+    app.advance(HOUR);
+    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn gate_cookie_keeps_the_assurance_level_it_was_issued_with() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let stolen = pass(&gate, &ada, WIKI).await;
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    ada.enrol_totp().await;
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    let newer = pass(&gate, &ada, CODE_HOST_URL).await;
+    // If a request has several cookies for the same session, the newest is used.
+    let identity = check(&gate, CODE_HOST_URL, &[&stolen, &newer, &stolen]).await.expect("allowed");
+    assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
+    assert_eq!(identity.email, ADA.to_lowercase(), "the address is normalised");
+    assert_eq!(identity.user, ada.context.session.user.to_string());
+}
+
+#[tokio::test]
+async fn tampered_conflicting_and_revoked_gate_cookies_are_rejected() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let (ada, phone) = with_totp(&app).await;
+    let pass = pass(&gate, &ada, CODE_HOST_URL).await;
+    for index in 0..pass.len() {
+        let mut changed = pass.clone().into_bytes();
+        changed[index] = if changed[index] == b'A' { b'B' } else { b'A' };
+        let changed = String::from_utf8(changed).expect("text");
+        assert_eq!(
+            refusal(&gate, CODE_HOST_URL, &[&changed]).await,
+            GateRefusal::SignIn(PassState::Invalid),
+            "{index}"
+        );
+    }
+    let bob = app.visitor().await.sign_in(BOB).await;
+    let bob_pass = self::pass(&gate, &bob, WIKI).await;
+    assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
+    app.advance(Duration::from_secs(phone.setting.period));
+    let other_session = app.visitor().await.sign_in_with_totp(&phone).await;
+    app.portal.accounts.end_other_sessions(&other_session.context).await.done();
+    assert_eq!(refusal(&gate, CODE_HOST_URL, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn account_without_a_required_second_factor_is_rejected() {
+    let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
+    let app = TestApp::with(settings).await;
+    let ada = email_account(&app).await;
+    let state = app.portal.users.load_session_state(&ada.context).await.done();
+    let result = gate(&app).issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
+    assert!(matches!(result, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{result:?}");
+}
+
+#[tokio::test]
+async fn recent_totp_verification_does_not_satisfy_level_3_max_age_rule() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let (ada, _) = with_key(&app).await;
+    let phone = ada.enrol_totp().await;
+    app.advance(STEP_UP_WINDOW);
+    ada.submit_current_totp(&phone).await.done();
+    let rejected = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE_HOST_URL).await]).await;
+    assert_eq!(rejected, GateRefusal::Session(Shortfall::Fresh(FactorStrength::Key)));
+}
+
+#[tokio::test]
+async fn gate_cookie_lasts_as_long_as_configured_session() {
+    let session_timeouts = SessionTimeouts { idle: HOUR * 20, max_lifetime: HOUR * 30 };
+    let app = TestApp::with(Settings { session_timeouts, ..Settings::default() }).await;
+    let gate = gate(&app);
+    let ada = email_account(&app).await;
+    let pass = pass(&gate, &ada, WIKI).await;
+    for _ in 0..2 {
+        app.advance_to_just_before(HOUR * 15);
+        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
+    }
+    app.advance(MINUTE);
+    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it() {
+    let app = TestApp::open().await;
+    let portal = &app.portal;
+    let application = Client { id: "wiki", level: 1, who: None };
+    declare(&app, settings(), &[application]).await;
+    let (_, mut key) = with_key(&app).await;
+    portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.advance(MINUTE);
+    let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
+
+    let state = portal.users.load_session_state(&bob.context).await.done();
+    let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
+    assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
+    assert_eq!(portal.admin.check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
+    assert!(application.authorize(&bob).await.is_none());
+    assert!(bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.is_err());
+    let refused = portal.clients.keep_owned(&bob.context, "").await;
+    assert!(matches!(refused, Err(UseCaseError::Refused(ClientRefusal::AddressNotProved))), "{refused:?}");
+
+    bob.verify_address(BOB).await;
+    assert!(check(&portal.gate, WIKI, &[&pass(&portal.gate, &bob, WIKI).await]).await.is_ok());
+    assert!(portal.admin.check_access(&BOB, WIKI).await.done().is_allowed());
+    assert!(application.authorize(&bob).await.is_some());
+    bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
+}

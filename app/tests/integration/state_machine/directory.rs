@@ -1,0 +1,184 @@
+//! A directory that the attacker can write to, with an administrator who confirms whatever waits. Every event leaves the
+//! owner's account enabled.
+
+use postern_app::admin::{AccountState, AccountView, DirectoryRequest};
+use postern_app::directory::{ChangeKind, Entry};
+use postern_app::sign_in::SignInOutcome;
+use proptest::sample::Index;
+
+use super::event::{Action, Actor, DirectoryEvent};
+use super::model::Model;
+use crate::harness::oidc::accepted;
+use crate::harness::{FakeDirectory, ResultExt, TestApp};
+
+const MAPPED_GROUP: &str = "engineers";
+
+pub struct Directory {
+    entries: FakeDirectory,
+    /// The stable id of the entry that the owner's account follows.
+    followed: Option<String>,
+}
+
+impl Directory {
+    /// Connects a directory with a bystander, so that no search is empty.
+    pub fn connect(app: &TestApp) -> Self {
+        let entries = FakeDirectory::default();
+        entries.connect(app, FakeDirectory::settings(&[MAPPED_GROUP]));
+        entries.add(FakeDirectory::entry("bystander", "bystander@example.org", &[]));
+        Self { entries, followed: None }
+    }
+}
+
+fn assert_not_taken_over(before: &AccountView, after: &AccountView) {
+    let factors = |account: &AccountView| -> Vec<_> {
+        account.factors.iter().map(|it| (it.id.clone(), it.suspended, it.needs_approval)).collect()
+    };
+    assert_eq!(after.address, before.address, "G8: a run changed the address");
+    assert_eq!(after.user_name, before.user_name, "G8: a run changed the user name");
+    assert_eq!(after.role, before.role, "G8: a run changed the role");
+    assert_eq!(factors(after), factors(before), "G8: a run changed the factors");
+}
+
+impl Model {
+    pub async fn apply_to_directory(&mut self, event: DirectoryEvent, index: Index) -> Option<()> {
+        // The server does this after a restore.
+        self.app.portal.maintenance.rebuild_if_needed().await.done();
+        match event {
+            DirectoryEvent::Runs => self.run_directory(DirectoryRequest::Sync).await,
+            DirectoryEvent::AdministratorConfirms => self.confirm_directory().await,
+            DirectoryEvent::OperatorUnlinks => {
+                self.followed_entry().await;
+                self.app.portal.admin.unlink_from_directory(&self.address).await.done();
+                self.directory.followed = None;
+            }
+            DirectoryEvent::DisablesOwner => self.disable_entry(index).await?,
+            DirectoryEvent::AttackerEditsOwnEntry => self.edit_attackers_entry(index).await,
+            DirectoryEvent::AttackerEditsOwnersEntry => self.edit_owners_entry().await?,
+            DirectoryEvent::AttackerRecreatesOwnersEntry => self.recreate_owners_entry(index).await?,
+        }
+        Some(())
+    }
+
+    /// Returns the owner's current address, and then her former ones.
+    fn owners_addresses(&self) -> Vec<String> {
+        let former = self.former_addresses.iter().map(|(address, _)| address);
+        [&self.address].into_iter().chain(former).map(|address| address.to_lowercase()).collect()
+    }
+
+    /// Does a run, and checks G8.
+    async fn run_directory(&mut self, request: DirectoryRequest) {
+        let is_decision = matches!(request, DirectoryRequest::ConfirmPrinted | DirectoryRequest::Link { .. });
+        let is_single = matches!(request, DirectoryRequest::Link { .. });
+        let before = self.account().await;
+        let report = self.app.run_directory(request).await.report.expect("a report");
+        assert_not_taken_over(&before, &self.app.portal.admin.account(&before.id).await.done());
+        for change in report.changes {
+            if change.kind == ChangeKind::Create {
+                let address = change.person.address.expect("an address");
+                assert!(!self.owners_addresses().contains(&address), "G1, G8: a joiner got an address of the account");
+            }
+            if change.kind == ChangeKind::Adopt && change.person.account.as_ref() == Some(&before.id) {
+                let is_conflict = before.role.is_some() || self.directory.followed.is_some();
+                assert!(is_decision, "G8: an entry adopted the account without a confirmation");
+                assert!(is_single || !is_conflict, "G7, G8: a confirmation resolved a conflict");
+                self.directory.followed = Some(change.person.entry);
+            }
+        }
+    }
+
+    /// Does an ordinary run, and confirms what it has left.
+    async fn confirm_directory(&mut self) {
+        self.run_directory(DirectoryRequest::Sync).await;
+        self.run_directory(DirectoryRequest::ConfirmPrinted).await;
+    }
+
+    /// Returns the id of the entry that the owner's account follows, and gives her one if necessary.
+    async fn followed_entry(&mut self) -> String {
+        if self.directory.followed.is_none() {
+            self.add_owners_entry().await;
+        }
+        self.directory.followed.clone().expect("an administrator can link the account")
+    }
+
+    /// Adds an entry with the owner's address, and resolves the conflict if there is one.
+    async fn add_owners_entry(&mut self) {
+        self.next_step().await;
+        let entry = format!("owner{}", self.step);
+        self.directory.entries.add(FakeDirectory::entry(&entry, &self.address, &[MAPPED_GROUP]));
+        self.confirm_directory().await;
+        if self.directory.followed.as_ref() != Some(&entry) {
+            self.run_directory(DirectoryRequest::Link { entry, address: self.mail_address() }).await;
+        }
+        assert_eq!(self.account().await.state, AccountState::Active);
+    }
+
+    /// Does the run after the owner's entry was disabled or deleted. Succeeds if that has disabled her account.
+    async fn expect_leaver(&mut self, index: Index) -> Option<()> {
+        self.confirm_directory().await;
+        let is_disabled = self.account().await.state == AccountState::Disabled;
+        assert_eq!(
+            is_disabled,
+            self.role_keys.is_none(),
+            "G6, G8: a leaver is disabled, except the last administrator"
+        );
+        is_disabled.then_some(())?;
+        Box::pin(self.expect_disabled(index)).await;
+        Some(())
+    }
+
+    async fn disable_entry(&mut self, index: Index) -> Option<()> {
+        let id = self.followed_entry().await;
+        self.directory.entries.edit(&id, |entry| entry.is_disabled = true);
+        let result = self.expect_leaver(index).await;
+        self.directory.entries.edit(&id, |entry| entry.is_disabled = false);
+        self.confirm_directory().await;
+        result
+    }
+
+    /// Gives a new entry of the attacker the owner's names and one of her addresses, before or after it has an account.
+    async fn edit_attackers_entry(&mut self, index: Index) {
+        let id = format!("mallory{}", self.step);
+        self.directory.entries.add(FakeDirectory::entry(&id, &format!("{id}@elsewhere.test"), &[MAPPED_GROUP]));
+        if self.step.is_multiple_of(2) {
+            self.confirm_directory().await;
+        }
+        let owner = self.account().await;
+        let address = index.get(&self.owners_addresses()).clone();
+        self.directory.entries.edit(&id, |entry| {
+            entry.addresses = vec![address.clone()];
+            entry.display_name = Some(owner.name().to_owned());
+            entry.user_name = Some(owner.user_name);
+        });
+        self.confirm_directory().await;
+        self.sign_in(Actor::Attacker, &address, false, Some(index)).await;
+        // If the entry has adopted the owner's account, its name would keep other events from renaming her.
+        self.directory.entries.edit(&id, |entry| entry.display_name = None);
+        self.run_directory(DirectoryRequest::Sync).await;
+    }
+
+    /// Puts a mailbox of the attacker into the owner's entry, and signs in with it.
+    async fn edit_owners_entry(&mut self) -> Option<()> {
+        let id = self.followed_entry().await;
+        let mailbox = format!("proposed{}@elsewhere.test", self.step);
+        self.directory.entries.edit(&id, |entry| entry.addresses = vec![mailbox.clone()]);
+        self.confirm_directory().await;
+        let browser = self.app.visitor().await;
+        accepted(browser.request_sign_in(&mailbox).await)?;
+        let outcome = browser.submit_sign_in_code(&browser.emailed_code().await).await.done();
+        let is_new = matches!(outcome, SignInOutcome::SignedIn(signed_in) if signed_in.is_new);
+        assert!(is_new, "G8: a proposed address leads to an existing account");
+        Some(())
+    }
+
+    /// Replaces the owner's entry by one with another id. An administrator then links her account to a third.
+    async fn recreate_owners_entry(&mut self, index: Index) -> Option<()> {
+        let id = self.followed_entry().await;
+        let addresses = vec![index.get(&self.owners_addresses()).clone()];
+        let deleted = self.directory.entries.remove(&id);
+        self.directory.entries.add(Entry { id: Some(format!("forged{}", self.step)), addresses, ..deleted });
+        let result = self.expect_leaver(index).await;
+        self.add_owners_entry().await;
+        Box::pin(self.act(Actor::Attacker, Action::SignIn, index)).await;
+        result
+    }
+}

@@ -1,0 +1,185 @@
+//! What operators, applications, strangers and the clock do.
+
+use postern_core::model::{Refusal, Role};
+use postern_core::testing::Authenticator;
+use proptest::sample::Index;
+
+use super::event::{Action, Actor, Event, Threat};
+use super::model::{Device, GROUP, Model, Status};
+use crate::harness::accounts::{HOUR, MINUTE, STEP_UP_WINDOW};
+use crate::harness::oidc::accepted;
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{CookieJar, ResultExt};
+
+impl Model {
+    /// Forges passkey assertions and exhausts the email rate limit, then checks that the owner is not locked out (G5).
+    async fn flood(&mut self, index: Index) -> Option<()> {
+        let at = self.choose_credential(Actor::Owner, index)?;
+        let Device::Key(key) = &self.credentials[at].device else { return None };
+        let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
+        let before = self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons;
+        let stranger = self.app.visitor().await;
+        let answer = stranger.passkey_assertion(&mut forged, |_| {}).await;
+        for _ in 0..6 {
+            assert!(matches!(stranger.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
+        }
+        assert_eq!(
+            self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons,
+            before,
+            "G5: a factor is locked"
+        );
+        while accepted(self.app.visitor().await.request_sign_in(&self.address).await).is_some() {}
+        self.sign_in_with_passkey(Actor::Owner, at).await.expect("G5: a stranger blocked a passkey");
+        let known_browser = self.browsers[0].new_session().await;
+        accepted(known_browser.request_sign_in(&self.address).await).expect("G5: a stranger blocked a known browser");
+        self.next_step().await;
+        self.app.advance(HOUR);
+        Some(())
+    }
+
+    pub async fn change_group(&mut self) {
+        self.is_in_group = !self.is_in_group;
+        let group = GROUP.parse().expect("a group");
+        if self.is_in_group {
+            self.app.portal.admin.add_to_group(&self.mail_address(), &group).await.done();
+        } else {
+            self.app.portal.admin.remove_from_group(&self.mail_address(), &group).await.done();
+            self.revoke_grants(|it| it.client.who == Some("group:staff"));
+        }
+    }
+
+    /// Makes the owner an administrator, confirms one of her keys, and lets her sign in with it.
+    pub async fn grant_role(&mut self, index: Index) -> Option<()> {
+        self.app.portal.admin.grant_role(&self.address, Role::Administrator, None).await.done();
+        self.role_keys.get_or_insert_default();
+        self.setup_links.void_all();
+        Box::pin(self.apply(Event::OperatorApproves, index)).await?;
+        self.next_step().await;
+        Box::pin(self.act(Actor::Owner, Action::SignInWithPasskey, index)).await
+    }
+
+    /// Expects all access to have ended, and lets both actors try to get in.
+    pub async fn expect_disabled(&mut self, index: Index) {
+        self.revoke_access();
+        self.expect_logouts_everywhere();
+        self.check_grants().await;
+        let sessions = self.sessions.len();
+        for actor in [Actor::Owner, Actor::Attacker] {
+            for action in [Action::SignIn, Action::SignInWithPasskey, Action::SignUpWithFormerAddress] {
+                Box::pin(self.act(actor, action, index)).await;
+                self.next_step().await;
+            }
+        }
+        assert_eq!(self.sessions.len(), sessions, "G6: somebody signed in to a disabled account");
+    }
+
+    /// Gives the attacker the owner's cookies, once her last proof is too old for a change.
+    fn steal_cookies(&mut self) {
+        self.app.advance(STEP_UP_WINDOW + MINUTE);
+        self.browsers[1] = self.browsers[0].with_copied_cookie();
+        self.cookies[1] = self.cookies[0].clone();
+    }
+
+    async fn sign_in_after_theft(&mut self, index: Index) {
+        self.steal_cookies();
+        let browser = self.browsers[0].clone();
+        let cookies = self.cookies[0].clone();
+        // A sign-in in the same browser ends the stolen session, and one in another browser does not.
+        if index.index(4) > 0 {
+            self.browsers[0] = self.app.visitor().await;
+            self.cookies[0] = CookieJar::default();
+        }
+        let factor = Some(index).filter(|it| it.index(2) == 0);
+        if self.sign_in(Actor::Owner, &self.address.clone(), false, factor).await.is_none() {
+            self.browsers[0] = browser;
+            self.cookies[0] = cookies;
+        }
+    }
+
+    pub async fn apply(&mut self, event: Event, index: Index) -> Option<()> {
+        let portal = self.app.portal.clone();
+        let address = self.mail_address();
+        match event {
+            Event::Act(actor, action) => self.act(actor, action, index).await?,
+            Event::Scenario(action) => Box::pin(self.run_scenario(action, index)).await?,
+            Event::Wait(duration) => self.app.advance(duration),
+            Event::StealCookie if self.threat == Threat::StaleCookie => self.sign_in_after_theft(index).await,
+            Event::ThiefPostsDuringStepUp if self.threat == Threat::StaleCookie => {
+                self.grant_role(index).await?;
+                self.steal_cookies();
+                self.interfere_with_step_up(index).await?;
+            }
+            Event::HelpDesk(abuse) if self.threat == Threat::HelpDesk => self.abuse_help_desk(abuse, index).await?,
+            Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
+            Event::StrangerFloods => self.flood(index).await?,
+            Event::OperatorResets => {
+                portal.admin.reset_factors(&address).await.done();
+                self.set_status(Status::Removed, |_| true);
+                self.revoke_access();
+            }
+            Event::OperatorRemoves => {
+                let at = self.choose(index, |it| it.status != Status::Removed)?;
+                portal.admin.remove_factor(&address, self.credentials[at].id).await.done();
+                self.record_removal(at);
+            }
+            Event::OperatorApproves => {
+                let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
+                portal.admin.approve_key(&address, &self.fingerprint(at).await?).await.done();
+                self.record_approval(at);
+                self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
+            }
+            Event::OperatorDisables => {
+                portal.admin.disable(&address).await.done();
+                self.expect_disabled(index).await;
+                portal.admin.enable(&address).await.done();
+            }
+            Event::OperatorGrantsRole => {
+                self.grant_role(index).await?;
+                self.change(Actor::Owner, Action::CreateAdminToken, index).await?;
+            }
+            Event::OperatorRevokesRole => {
+                self.role_keys.take()?;
+                portal.admin.revoke_role(&address).await.done();
+                self.revoke_admin_tokens();
+            }
+            Event::OperatorChangesGroup => self.change_group().await,
+            Event::ApplicationGetsTokens => self.get_tokens(self.choose_grant(index, |_| true)?).await?,
+            Event::CodeIsReplayed => {
+                let at = self.choose_grant(index, |it| it.tokens.is_some())?;
+                let grant = &mut self.grants[at];
+                assert!(grant.client.redeem(&self.app, &grant.code).await.is_none(), "a code worked twice");
+                grant.is_revoked = true;
+            }
+            Event::Device(event) => Box::pin(self.apply_to_device(event, index)).await?,
+            Event::Stored(change) => Box::pin(self.change_stored(change, index)).await,
+            Event::Setup(event) => Box::pin(self.apply_to_setup(event)).await?,
+            Event::Directory(event) => Box::pin(self.apply_to_directory(event, index)).await?,
+            Event::OperatorSetsAddress => {
+                self.record_address(format!("step{}@example.org", self.step));
+                portal.admin.set_address(&address, &self.mail_address()).await.done();
+                self.revoke_access();
+                self.invalidate_links(0);
+            }
+            Event::OwnerRecovers => {
+                let ticket = self.app.issue_recovery_token(&self.address).await;
+                self.sign_in(Actor::Attacker, &address.to_string(), false, None).await;
+                let browser = self.app.visitor().await;
+                let signed_in = accepted(browser.redeem(&ticket).await)?;
+                self.set_status(Status::Removed, |it| it.status == Status::Suspended);
+                self.revoke_access();
+                self.invalidate_links(0);
+                self.open_session(Actor::Owner, &browser, signed_in);
+                self.recovery = Some((self.browsers[0].context.session.handle, self.app.now(), self.step));
+                self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
+            }
+            Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
+            Event::RestoreBackup => {
+                restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");
+                portal.oidc.end_invalid_grants().await.expect("a store");
+                self.revoke_grants(|_| true);
+                self.setup_links.void_all();
+            }
+        }
+        Some(())
+    }
+}

@@ -1,0 +1,123 @@
+//! Model-based test of security guarantees G1 to G8 in `docs/concepts/security.md`. Owner, attacker, operator, directory
+//! and clock events run in random order. The model tracks only credential ownership and revocation, independently of the
+//! policy under test. Add an [`Action`] or [`Event`] for every new way to sign in or change an account.
+
+mod actions;
+mod console;
+mod devices;
+mod directory;
+mod environment;
+mod event;
+mod invariants;
+mod model;
+mod scenarios;
+mod setup_links;
+mod stored;
+
+use std::cell::RefCell;
+
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use proptest::strategy::ValueTree as _;
+use proptest::test_runner::{RngSeed, TestRunner};
+
+use self::event::{Action, Actor, Event, Threat};
+use self::model::Model;
+use super::harness::accounts::HOUR;
+
+/// How often each required event must succeed in a long run. Otherwise a portal that refuses it would pass.
+const MIN_SUCCESSES: usize = 3;
+
+/// Runs random sequences of up to 40 events against an account that starts with TOTP, a security key or both. Returns
+/// the events that succeeded.
+fn check(threat: Threat, cases: u32) -> Vec<Event> {
+    let factors = select(vec![vec![Action::AddTotp], vec![Action::AddKey], vec![Action::AddTotp, Action::AddKey]]);
+    let events = prop::collection::vec((threat.any_event(), any::<Index>()), 1..=40);
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_time().build().expect("a runtime");
+    let mut config = ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() };
+    // The number of successes depends on the seed. `PROPTEST_RNG_SEED` chooses another.
+    if config.rng_seed == RngSeed::Random {
+        config.rng_seed = RngSeed::Fixed(1);
+    }
+    let successes = RefCell::new(Vec::new());
+    proptest!(config, |(factors in factors, age_days in select(&[0, 8][..]), events in events)| {
+        let succeeded = runtime.block_on(Box::pin(run(threat, &factors, age_days, &events)));
+        successes.borrow_mut().extend(succeeded);
+    });
+    successes.into_inner()
+}
+
+fn check_thoroughly(threat: Threat, cases: u32) {
+    let successes = check(threat, cases);
+    let count = |event| (event, successes.iter().filter(|success| **success == event).count());
+    let counts: Vec<_> = threat.required_events().map(count).collect();
+    println!("successes: {counts:?}");
+    let too_rare: Vec<_> = counts.iter().filter(|(_, count)| *count < MIN_SUCCESSES).collect();
+    assert!(too_rare.is_empty(), "these events were nearly always refused: {too_rare:?}");
+}
+
+async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event, Index)]) -> Vec<Event> {
+    let mut model = Model::new(threat).await;
+    for action in factors {
+        model.next_step().await;
+        model.enrol(Actor::Owner, *action, &model.browsers[0].clone()).await.expect("the first factors");
+    }
+    model.next_step().await;
+    model.change_group().await;
+    model.store_applications().await;
+    model.open_applications(Actor::Owner).await;
+    model.app.advance(HOUR * 24 * age_days);
+    let mut successes = Vec::new();
+    for (event, index) in events {
+        if model.apply(*event, *index).await.is_some() {
+            successes.push(*event);
+        }
+        model.check_grants().await;
+        if model.is_finished {
+            break;
+        }
+        model.next_step().await;
+        model.check_invariants().await;
+        Box::pin(model.check_setup_links()).await;
+    }
+    successes
+}
+
+#[test]
+fn security_guarantees_hold_for_small_random_sample() {
+    for threat in [Threat::MailboxOnly, Threat::RelayedCodes, Threat::StaleCookie, Threat::HelpDesk] {
+        check(threat, 8);
+    }
+}
+
+#[tokio::test]
+async fn security_guarantees_hold_through_each_directory_event() {
+    let directory_events =
+        || Threat::MailboxOnly.required_events().filter(|event| matches!(event, Event::Directory(_)));
+    let mut runner = TestRunner::deterministic();
+    let mut any_index = || any::<Index>().new_tree(&mut runner).expect("an index").current();
+    let events = directory_events().chain([Event::OperatorSetsAddress]).chain(directory_events());
+    let events: Vec<_> = events.map(|event| (event, any_index())).collect();
+    let successes = Box::pin(run(Threat::MailboxOnly, &[Action::AddTotp], 0, &events)).await;
+    assert_eq!(successes.len(), events.len(), "{successes:?}");
+}
+
+#[test]
+fn slow_guarantees_hold_against_compromised_mailbox() {
+    check_thoroughly(Threat::MailboxOnly, 150);
+}
+
+#[test]
+fn slow_guarantees_hold_against_relayed_codes() {
+    check_thoroughly(Threat::RelayedCodes, 200);
+}
+
+#[test]
+fn slow_guarantees_hold_against_a_stale_cookie() {
+    check_thoroughly(Threat::StaleCookie, 150);
+}
+
+#[test]
+fn slow_guarantees_hold_against_the_help_desk() {
+    check_thoroughly(Threat::HelpDesk, 150);
+}

@@ -1,0 +1,37 @@
+//! Creates clients and users of `/api/v1/mfa`.
+
+use serde_json::{Value, json};
+
+use crate::app::TestApp;
+use crate::phone::Phone;
+use crate::service::{ADA, Service};
+
+/// Creates an API client for [`ADA`].
+pub async fn service(app: &TestApp) -> Service {
+    service_for(app, ADA).await
+}
+
+/// Creates an API client for `address`, after advancing the clock past the resend interval.
+pub async fn service_for(app: &TestApp, address: &str) -> Service {
+    app.advance(31);
+    Service::register(&app.api_client(), &app.mail, address).await
+}
+
+/// Begins a TOTP enrolment. Returns the user id and the authenticator.
+pub async fn begin_totp(service: &mut Service, body: Value) -> (String, Phone) {
+    let enrolment = service.post("/totp", body).await.expect(200);
+    let text = |name: &str| enrolment[name].as_str().unwrap_or_else(|| panic!("no {name}: {enrolment}")).to_owned();
+    (text("uuid"), Phone::scan(&text("otpAuthUrl")))
+}
+
+/// Enrols a TOTP user. The code for the current time step is consumed.
+pub async fn totp_user(app: &TestApp, service: &mut Service) -> (String, Phone) {
+    let (user, phone) = begin_totp(service, json!({ "label": "Byron" })).await;
+    let code = phone.code_at(app.unix_time());
+    service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
+    (user, phone)
+}
+
+pub fn validate_path(user: &str) -> String {
+    format!("/totp/{user}/validate")
+}

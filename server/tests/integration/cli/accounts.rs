@@ -1,0 +1,243 @@
+//! `postern accounts`, and how commands reach a running portal.
+
+use std::io::{Read, Write as _};
+use std::os::unix::fs::PermissionsExt;
+use std::os::unix::net::UnixStream;
+use std::path::Path;
+
+use postern::platform::SystemClock;
+use postern_core::port::{Clock, Expect, Key, Write};
+use serde_json::json;
+use testkit::operator::{ADA, Postern};
+use testkit::wait;
+
+/// Runs the `accounts` subcommands on one account, ending with its deletion.
+fn exercise_commands(postern: &Postern) {
+    let list = postern.json(&["list"]);
+    assert_eq!(list[0]["address"], ADA);
+    assert_eq!((&list[0]["factors"], &list[0]["sessions"]), (&json!(["totp"]), &json!(1)));
+    let table = postern.accounts(&["list"]).expect("a list");
+    assert!(table.starts_with("ADDRESS") && table.contains(ADA), "{table}");
+
+    let details = postern.accounts(&["show", "ADA@EXAMPLE.ORG"]).expect("an account");
+    assert!(details.contains("  totp: ") && details.contains("Firefox on Linux, 127.0.0.1"), "{details}");
+    let output = postern.json(&["why", ADA]);
+    assert_eq!(
+        (&output["reasons"][0]["reason"], &output["reasons"][0]["factor"]),
+        (&json!("factor-waits"), &json!("totp"))
+    );
+    let output = postern.accounts(&["why", ADA]).expect("a response");
+    assert!(output.contains("totp: too many failed attempts"), "{output}");
+
+    assert_eq!(postern.accounts(&["unblock", ADA]).expect("the command succeeds"), "Done.\n");
+    assert_eq!(postern.json(&["why", ADA])["reasons"], json!([]));
+    let activity = &postern.json(&["show", ADA])["activity"];
+    assert_eq!(
+        (&activity[0]["what"], &activity[0]["network"]),
+        (&json!("Unblocked"), &json!("an operator of the portal"))
+    );
+
+    assert_eq!(postern.json(&["group", "add", ADA, "Staff"]), json!({ "done": true, "group_created": true }));
+    postern.accounts(&["group", "add", ADA, "admins"]).expect("the command succeeds");
+    assert_eq!(postern.json(&["list"])[0]["groups"], json!(["admins", "Staff"]));
+    postern.accounts(&["group", "remove", ADA, "admins"]).expect("the command succeeds");
+    assert_eq!(postern.json(&["group", "list"]), json!({ "Staff": ["Ada@example.org"] }));
+    let groups = postern.accounts(&["group", "list"]).expect("a list");
+    assert_eq!(groups, "GROUP  ACCOUNT\nStaff  Ada@example.org\n");
+    postern.accounts(&["group", "add", "bob@example.org", "staff"]).expect_err("there is no account");
+
+    let error = postern.accounts(&["reset-factors", ADA]).expect_err("confirmation needs a terminal");
+    assert!(error.contains("--yes"), "{error}");
+    assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
+    let id = postern.json(&["show", ADA])["factors"][0]["id"].as_str().expect("an id").to_owned();
+    postern.accounts(&["remove-factor", ADA, &id]).expect("the command succeeds");
+    assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
+    assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
+    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("has this fingerprint"));
+    postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("the command succeeds");
+    postern.accounts(&["set-address", "eve@example.org", ADA]).expect("the command succeeds");
+    assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");
+    postern.accounts(&["release-address", "eve@example.org"]).expect("the command succeeds");
+    assert_eq!(postern.json(&["reset-factors", ADA, "--yes"]), json!({ "done": true }));
+    let account = postern.json(&["show", ADA]);
+    assert_eq!((&account["factors"], &account["sessions"]), (&json!([]), &json!([])));
+    postern.accounts(&["end-sessions", ADA]).expect("succeeds without sessions");
+
+    let invited = postern.accounts(&["invite", ADA]).expect_err("there is an account");
+    assert!(invited.contains("An account with this address already exists"), "{invited}");
+    let invited = postern.json(&["invite", "bob@example.org"]);
+    assert_eq!(postern.json(&["why", "bob@example.org"])["reasons"][0]["until"], invited["until"]);
+
+    postern.accounts(&["delete", ADA]).expect_err("confirmation needs a terminal");
+    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
+    assert_eq!(postern.json(&["list", "--status", "active"]), json!([]));
+    assert_eq!(postern.json(&["list"])[0]["state"], "invited");
+    let error = postern.accounts(&["show", ADA]).expect_err("already deleted");
+    assert!(error.contains("There is no such account."), "{error}");
+    let error = postern.accounts(&["show", ADA, "--json"]).expect_err("already deleted");
+    assert!(error.contains(r#"{"error":"There is no such account."}"#), "{error}");
+}
+
+#[tokio::test]
+async fn account_commands_work_with_a_running_portal_on_the_embedded_store() {
+    exercise_commands(&Postern::embedded().await.with_account().await.with_frozen_clock().running());
+}
+
+#[tokio::test]
+async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
+    exercise_commands(&Postern::embedded().await.with_account().await.with_frozen_clock());
+}
+
+#[tokio::test]
+async fn account_commands_work_with_a_running_portal_on_redis() {
+    exercise_commands(&Postern::redis().with_account().await.with_frozen_clock().running());
+}
+
+#[tokio::test]
+async fn account_commands_work_on_redis_while_no_portal_runs() {
+    exercise_commands(&Postern::redis().with_account().await.with_frozen_clock());
+}
+
+#[tokio::test]
+async fn closed_pipe_is_no_error() {
+    let postern = Postern::embedded().await.with_account().await;
+    for args in
+        [&["accounts", "list", "--json"][..], &["accounts", "list"], &["check-config"], &["completions", "bash"]]
+    {
+        let (reader, writer) = std::io::pipe().expect("a pipe");
+        drop(reader);
+        let output = postern.process.command(args).stdout(writer).output().expect("the binary is built");
+        assert!(output.status.success(), "{args:?}: {output:?}");
+    }
+}
+
+#[tokio::test]
+async fn socket_is_owner_only_and_removed_at_shutdown() {
+    let mut postern = Postern::embedded().await.with_account().await.running();
+    let mode = std::fs::metadata(postern.socket()).expect("a socket").permissions().mode();
+    assert_eq!(mode & 0o777, 0o600);
+    assert_eq!(postern.files(), ["operator.sock", "postern.redb", "store-id"]);
+    postern.process.stop();
+    assert_eq!(postern.files(), ["postern.redb", "store-id"]);
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA);
+}
+
+#[tokio::test]
+async fn stale_socket_blocks_neither_commands_nor_startup() {
+    let mut postern = Postern::embedded().await.with_account().await.running();
+    postern.process.kill();
+    assert!(postern.socket().exists());
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA, "without a portal");
+    postern.process.start_again();
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA, "by the new portal");
+    assert_eq!(postern.files(), ["operator.sock", "postern.redb", "store-id"]);
+}
+
+#[test]
+fn command_does_not_create_a_missing_store() {
+    let postern = Postern::without_store();
+    let output = postern.accounts(&["list"]).expect_err("no store exists");
+    assert!(output.contains("there is no store in"), "{output}");
+    assert!(postern.files().is_empty(), "{:?}", postern.files());
+}
+
+#[test]
+fn command_does_not_initialise_an_empty_redis() {
+    let postern = Postern::redis();
+    let output = postern.accounts(&["list"]).expect_err("the store is uninitialised");
+    assert!(output.contains("the store is empty"), "{output}");
+    assert_eq!(postern.redis_keys(), "0");
+}
+
+/// An upgrade would lock out older instances that still use the store.
+#[tokio::test]
+async fn command_does_not_upgrade_an_older_store() {
+    let postern = Postern::redis().with_account().await;
+    let version = Key::new("postern", "version");
+    let store = postern.process.store().await;
+    let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
+    store.write(older, SystemClock.now()).await.expect("a store");
+    let output = postern.accounts(&["list"]).expect_err("another version");
+    assert!(output.contains("the store has version 1"), "{output}");
+    let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");
+    assert_eq!(found.value, b"1");
+}
+
+#[tokio::test]
+async fn socket_is_not_created_in_world_writable_directory() {
+    let mut postern = Postern::embedded().await.with_account().await;
+    std::fs::set_permissions(postern.process.data_dir(), std::fs::Permissions::from_mode(0o777))
+        .expect("a writable directory");
+    postern.process.start_again();
+    let log = postern.process.output_lines();
+    assert!(log.iter().any(|line| line.contains("can be written by everybody")), "{log:?}");
+    assert!(!postern.socket().exists());
+    let output = postern.accounts(&["list"]).expect_err("no socket, and the store is locked");
+    assert!(output.contains("another process has it open"), "{output}");
+}
+
+/// Sends bytes to the operator socket and returns the response.
+fn send_raw(socket: &Path, bytes: &[u8]) -> String {
+    let mut stream = UnixStream::connect(socket).expect("a portal that listens");
+    // The server may close the connection before reading everything.
+    let _ = stream.write_all(bytes);
+    let mut response = Vec::new();
+    let _ = stream.read_to_end(&mut response);
+    String::from_utf8(response).expect("UTF-8")
+}
+
+#[tokio::test]
+async fn malformed_socket_request_is_rejected_and_changes_nothing() {
+    let postern = Postern::embedded().await.with_account().await.running();
+    let socket = postern.socket();
+    for line in [
+        "\n",
+        "GET / HTTP/1.1\r\n",
+        "{}\n",
+        "[]\n",
+        "{\"command\":\"drop\"}\n",
+        "{\"command\":\"accounts\",\"args\":1}\n",
+    ] {
+        let response = send_raw(&socket, line.as_bytes());
+        assert!(response.starts_with("{\"failed\":\"invalid request"), "{line:?}: {response:?}");
+    }
+    let response = send_raw(&socket, &vec![b'['; 1 << 20]);
+    assert!(response.is_empty() || response.contains("invalid request"), "{response:?}");
+    send_raw(&socket, &[0xff, 0xfe, b'\n']);
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA);
+}
+
+#[tokio::test]
+async fn idle_socket_connections_do_not_block_commands() {
+    let postern = Postern::embedded().await.with_account().await.running();
+    let idle_connections: Vec<_> =
+        (0..8).map(|_| UnixStream::connect(postern.socket()).expect("a portal that listens")).collect();
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA);
+    drop(idle_connections);
+}
+
+#[tokio::test]
+async fn concurrent_socket_requests_all_succeed() {
+    let postern = Postern::embedded().await.with_account().await.running();
+    let socket = postern.socket();
+    let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\",\"args\":{}}}\n";
+    let responses: Vec<_> = std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..20).map(|_| scope.spawn(|| send_raw(&socket, list))).collect();
+        threads.into_iter().map(|thread| thread.join().expect("a response")).collect()
+    });
+    for response in responses {
+        assert!(response.starts_with("{\"accounts\":[") && response.contains(ADA), "{response}");
+    }
+}
+
+#[tokio::test]
+async fn why_reports_a_mail_server_that_the_running_portal_cannot_reach() {
+    let mut postern = Postern::embedded().await.with_account().await;
+    postern.process.set("POSTERN_SMTP_URL", "smtp://127.0.0.1:1");
+    postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
+    postern.process.start_again();
+    // The failure concerns somebody else, so only the state of the process shows it.
+    postern.accounts(&["invite", "bob@example.org"]).expect("an invitation");
+    let reports_outage = async || postern.accounts(&["why", ADA]).expect("a response").contains("no email can be sent");
+    wait::until("the outage to be reported", reports_outage).await;
+}

@@ -1,0 +1,20 @@
+//! The commands of the real binary, on both stores, with and without a running portal.
+
+mod accounts;
+mod apps;
+mod audit;
+mod backup;
+mod check;
+mod clients;
+mod custodians;
+mod demo_store;
+mod disk;
+mod doctor;
+mod groups;
+mod init;
+mod organisation;
+mod progress;
+mod radius;
+mod setup_link;
+mod signals;
+mod stored_apps;

@@ -1,0 +1,4 @@
+//! The documentation's links and examples.
+
+mod examples;
+mod links;

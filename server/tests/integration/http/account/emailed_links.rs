@@ -1,0 +1,82 @@
+//! Emailed links and public pages work with a missing, valid, expired or revoked session cookie.
+
+use postern_app::email::CodeForm;
+use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, signed_in, wait_for_code};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
+
+#[derive(Clone, Copy, Debug)]
+enum Cookie {
+    None,
+    Live,
+    Expired,
+    Revoked,
+}
+
+const COOKIES: [Cookie; 4] = [Cookie::None, Cookie::Live, Cookie::Expired, Cookie::Revoked];
+
+/// Returns a browser whose session cookie is in the given state.
+async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie) -> Browser {
+    match cookie {
+        Cookie::None => return app.browser(),
+        Cookie::Live => {}
+        Cookie::Expired => app.advance(2 * 3600),
+        Cookie::Revoked => _ = owner.sign_in_again(app, address).await.post_form(forms::END_OTHERS, &[]).await,
+    }
+    owner.browser.clone()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn public_pages_and_not_me_link_work_in_any_session_state() {
+    for cookie in COOKIES {
+        let app = TestApp::open(Backend::Embedded).await;
+        let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
+        let link = emailed_link(&app, ADA, "A sign-in method was added").await;
+        let buttons = CodeForm::ALL.map(CodeForm::link);
+        let pages = ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path));
+        for path in pages.chain(buttons.iter().map(String::as_str)) {
+            let page = browser.clone().open(path).await;
+            let needs_account = path.starts_with("/account") || path == "/step-up";
+            let offers_sign_in = needs_account && page.has_form("/forms/session/begin");
+            assert!(page.status == 200 || offers_sign_in, "{path}, {cookie:?}: {}", page.text());
+            app.advance(3);
+        }
+        let mut browser = browser;
+        let page = browser.open(&link).await;
+        browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn not_me_form_succeeds_after_session_is_revoked() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut victim = signed_in(&app, ADA).await;
+    let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
+    signed_in(&app, ADA).await.post_form(forms::END_OTHERS, &[]).await;
+    victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn not_me_form_works_on_a_page_that_was_open_for_hours() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut victim = signed_in(&app, ADA).await;
+    let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
+    app.advance(2 * 3600);
+    victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn previous_email_address_can_be_restored_in_any_session_state() {
+    for cookie in COOKIES {
+        let app = TestApp::open(Backend::Embedded).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(30);
+        owner.browser.post_form(forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
+        let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
+        let page = browser.open(&emailed_link(&app, ADA, "was changed").await).await;
+        let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;
+        let account = testkit::account::pass_totp_step(&mut browser, &page, &owner.next_code(&app)).await;
+        assert!(account.path == "/account" && account.text().contains(ADA), "{cookie:?}: {}", account.text());
+    }
+}

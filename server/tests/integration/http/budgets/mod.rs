@@ -1,0 +1,5 @@
+//! What a request may cost.
+
+mod allocations;
+mod page_sizes;
+mod store_calls;

@@ -1,0 +1,90 @@
+//! Page weight budgets: the transfer size of each page and its subresources. Lazily loaded modules, such as the QR code
+//! decoder, are excluded.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use postern_core::testing::MemoryStore;
+use reqwest::{Method, Url};
+use testkit::browser::{Browser, TestResponse};
+use testkit::portal::TestPortal;
+
+/// Pages, and the maximum number of bytes for each.
+const BUDGET: [(&str, usize); 6] = [
+    ("/", 19_400),
+    ("/totp", 21_400),
+    ("/sign-in", 20_000),
+    ("/quorum", 34_300),
+    ("/vault", 58_600),
+    ("/api/docs", 101_000),
+];
+
+#[tokio::test]
+async fn no_page_exceeds_its_size_budget() {
+    let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
+    browser.open("/").await;
+    let mut over_budget = Vec::new();
+    for (path, limit) in BUDGET {
+        let page = browser.open(path).await;
+        let mut bytes = size(&browser, path).await;
+        let mut loaded = BTreeSet::new();
+        let referenced = subresources(&page);
+        let mut next = referenced.clone();
+        while let Some(path) = next.pop() {
+            if loaded.insert(path.clone()) {
+                bytes += size(&browser, &path).await;
+                let imports = imports(&browser.get(&path).await);
+                assert!(
+                    imports.iter().all(|module| referenced.contains(module)),
+                    "{imports:?} make one more round trip"
+                );
+                next.extend(imports);
+            }
+        }
+        assert!(loaded.len() >= 2, "{path} has a style and an icon: {loaded:?}");
+        if bytes > limit {
+            over_budget.push((path, bytes, loaded.len()));
+        }
+    }
+    assert_eq!(over_budget, [], "pages, their bytes and files");
+}
+
+/// Compressing a page that contains a secret token would enable a BREACH attack.
+#[tokio::test]
+async fn compressed_pages_contain_no_submission_token() {
+    let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
+    browser.open("/").await;
+    let mut compressed = Vec::new();
+    for (path, _) in BUDGET {
+        let request = browser.request(Method::GET, path).header("accept-encoding", "gzip, br");
+        if request.send().await.expect("a response").headers().contains_key("content-encoding") {
+            let page = browser.open(path).await;
+            assert_eq!(page.attributes("[name=submission]", "value"), Vec::<String>::new(), "{path}");
+            compressed.push(path);
+        }
+    }
+    assert_eq!(compressed, ["/vault", "/api/docs"]);
+}
+
+/// Returns the URLs of the page's stylesheets, icons and scripts.
+fn subresources(page: &TestResponse) -> Vec<String> {
+    let files = [("link[rel=stylesheet], link[rel=icon], link[rel=modulepreload]", "href"), ("script[src]", "src")];
+    files.into_iter().flat_map(|(selector, name)| page.attributes(selector, name)).collect()
+}
+
+/// Returns the static imports of a module.
+fn imports(response: &TestResponse) -> Vec<String> {
+    if response.header("content-type").is_none_or(|kind| !kind.starts_with("text/javascript")) {
+        return Vec::new();
+    }
+    let base_url = Url::parse("http://localhost/").and_then(|root| root.join(&response.path)).expect("a path");
+    let lines = response.body.lines().filter(|line| line.starts_with("import ") || line.starts_with("} from "));
+    let referenced = lines.filter_map(|line| line.split('"').nth(1));
+    referenced.map(|module| base_url.join(module).expect("a path").path().to_owned()).collect()
+}
+
+/// Returns the compressed size of a file.
+async fn size(browser: &Browser, path: &str) -> usize {
+    let request = browser.request(Method::GET, path).header("accept-encoding", "gzip, br");
+    request.send().await.expect("a response").bytes().await.expect("a body").len()
+}

@@ -1,0 +1,102 @@
+//! The demo's inbox and authenticator beside the forms, and the walkthrough's explanation of codes.
+
+use testkit::app::{Backend, TestApp};
+use testkit::browser::{Browser, TestResponse};
+use testkit::phone::Phone;
+use testkit::visit::{ADDRESS, forms, visitor};
+
+/// Returns the code in the demo panel.
+fn shown_code(page: &TestResponse) -> Option<String> {
+    let digits = page.texts(".demo-panel .digits").pop()?;
+    Some(digits.replace(|c: char| !c.is_ascii_digit(), ""))
+}
+
+/// Requests an email code with the forms under `/forms{path}`, and submits the code from the demo inbox.
+pub async fn verify_email(browser: &mut Browser, path: &str) -> TestResponse {
+    let page = browser.open(path).await;
+    let page = browser.submit(&page, &format!("/forms{path}/send"), &[("address", ADDRESS)]).await;
+    assert!(!page.text().contains("spam"), "{}", page.text());
+    let code = shown_code(&page).expect("the email is on the first page after the form");
+    browser.submit(&page, &format!("/forms{path}/check"), &[("code", &code)]).await
+}
+
+/// Enrols the factor at `path` with the code from the demo authenticator, and returns the response to that code.
+pub async fn enrol(browser: &mut Browser, path: &str) -> TestResponse {
+    let page = browser.open(path).await;
+    let page = browser.submit(&page, &format!("/forms{path}/begin"), &[]).await;
+    let code = shown_code(&page).expect("a code for the pending enrolment");
+    let response = browser.post(&page, &format!("/forms{path}/check"), &[("code", &code)]).await;
+    browser.follow(response).await
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_panels_are_private_to_the_browser() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    verify_email(&mut browser, "/email-code").await.page(200, "Email address confirmed");
+    enrol(&mut browser, "/totp").await.page(200, "Your authenticator app is set up");
+    assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
+
+    let mut other = visitor(&app).await;
+    assert!(other.open("/outbox").await.texts("article").is_empty());
+    assert!(other.open("/phone").await.texts(".digits").is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn demo_authenticator_survives_sign_out_only_in_the_enrolling_browser() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut owner = visitor(&app).await;
+    verify_email(&mut owner, "/sign-in").await;
+    enrol(&mut owner, "/totp").await;
+    let account = owner.open("/account").await;
+    owner.submit(&account, "/forms/sign-out", &[]).await;
+    app.advance(2 * 3600);
+    assert_eq!(owner.open("/phone").await.texts(".digits").len(), 1);
+
+    let mut stranger = visitor(&app).await;
+    let challenge = verify_email(&mut stranger, "/sign-in").await;
+    assert!(challenge.text().contains("Code from the app"), "{}", challenge.text());
+    assert_eq!(shown_code(&challenge), None);
+    assert!(stranger.open("/phone").await.texts(".digits").is_empty());
+
+    let challenge = verify_email(&mut owner, "/sign-in").await;
+    let code = shown_code(&challenge).expect("the entry is still there");
+    owner.submit(&challenge, "/forms/sign-in/totp", &[("code", &code)]).await;
+    assert_eq!(owner.api_get("/session").await.expect(200)["level"], 2);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn ending_a_visitor_session_empties_the_demo_authenticator() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = enrol(&mut browser, "/hotp").await;
+    browser.submit(&page, forms::END, &[]).await;
+    assert!(browser.open("/phone").await.texts(".digits").is_empty());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn visitor_sees_only_the_consumed_code_outside_the_demo() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    let page = browser.open("/hotp").await;
+    let page = browser.submit(&page, forms::BEGIN_HOTP, &[]).await;
+    assert!(page.texts(".explanation, .demo-panel").is_empty());
+    let token = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("an otpauth link"));
+    let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &token.hotp_code(3))]).await;
+    let explanation = page.texts(".explanation").concat();
+    assert!(explanation.contains("The counter was 3.") && explanation.contains(&token.hotp_code(3)), "{explanation}");
+    assert_eq!(page.texts(".window .used"), ["-1"]);
+    assert_eq!(page.texts(".window .accepted").len(), 11);
+    assert!(page.texts(".demo-panel").is_empty() && !page.text().contains(&token.hotp_code(4)));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn codes_of_an_account_are_not_explained() {
+    let app = TestApp::demo(Backend::Embedded).await;
+    let mut browser = visitor(&app).await;
+    verify_email(&mut browser, "/sign-in").await;
+    enrol(&mut browser, "/totp").await;
+    let page = browser.open("/totp").await;
+    page.page(200, "Your authenticator app is set up");
+    assert!(page.texts(".explanation").is_empty());
+}

@@ -1,0 +1,300 @@
+//! `/api/v1/mfa/webauthn`: WebAuthn with the relying party specified in the body or in request headers.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::testing::Authenticator;
+use reqwest::Method;
+use reqwest::header::HeaderValue;
+use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
+use testkit::app::TestApp;
+use testkit::browser::TestResponse;
+use testkit::mfa_api::{service, service_for};
+use testkit::on_each_store;
+use testkit::service::{BANK, SHOP, Service, headers};
+
+const REGISTER: &str = "/webauthn/register";
+const LOGIN: &str = "/webauthn/login";
+const CREDENTIALS: &str = "/webauthn/credentials";
+const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
+
+pub async fn begin(service: &mut Service, route: &str, origin: &str, user: Option<&str>) -> TestResponse {
+    service.call_with_headers(Method::POST, route, Value::Null, &headers(origin, user)).await
+}
+
+pub async fn finish(service: &mut Service, route: &str, origin: &str, user: &str, response: Value) -> TestResponse {
+    service.call_with_headers(Method::PUT, route, response, &headers(origin, Some(user))).await
+}
+
+/// Registers a security key. Returns the user id and the key handle hash.
+async fn register_key(
+    service: &mut Service,
+    origin: &str,
+    user: Option<&str>,
+    key: &mut Authenticator,
+) -> (String, String) {
+    let creation_options = begin(service, REGISTER, origin, user).await.expect(200);
+    let user = creation_options["uuid"].as_str().expect("a uuid").to_owned();
+    let response = key.create(&creation_options, origin, |_| {});
+    let result = finish(service, REGISTER, origin, &user, response).await.expect(200);
+    assert_eq!(result.as_object().map(serde_json::Map::len), Some(1), "{result}");
+    (user, result["key_handle_hash"].as_str().expect("a hash").to_owned())
+}
+
+async fn log_in(service: &mut Service, origin: &str, user: &str, key: &mut Authenticator) -> TestResponse {
+    let request_options = begin(service, LOGIN, origin, Some(user)).await.expect(200);
+    let response = key.get(&request_options, origin, |_| {});
+    finish(service, LOGIN, origin, user, response).await
+}
+
+fn key_handle_hash(key: &Authenticator) -> String {
+    BASE64URL_NOPAD.encode(&Sha256::digest(&key.id))
+}
+
+on_each_store! {
+    async fn one_user_registers_and_logs_in_at_two_relying_parties(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut shop_key = Authenticator::new(1);
+        let mut bank_key = Authenticator::new(2);
+        let creation_options = begin(&mut service, REGISTER, SHOP, None).await.expect(200);
+        assert_eq!(creation_options["publicKey"]["rp"], json!({ "id": "shop.example", "name": "Shop" }));
+        let entity = &creation_options["publicKey"]["user"];
+        assert_eq!((&entity["name"], &entity["displayName"]), (&json!("byron"), &json!("Lord Byron")));
+        assert_ne!(entity["id"], creation_options["uuid"], "the user handle is opaque");
+
+        let (user, hash) = register_key(&mut service, SHOP, None, &mut shop_key).await;
+        assert_eq!(hash, key_handle_hash(&shop_key));
+        let (same_user, other_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
+        assert_eq!((same_user, other_hash), (user.clone(), key_handle_hash(&bank_key)));
+        for (origin, key) in [(SHOP, &mut shop_key), (BANK, &mut bank_key)] {
+            let accepted = log_in(&mut service, origin, &user, key).await.expect(200);
+            let id = BASE64URL_NOPAD.encode(&key.id);
+            let hash = key_handle_hash(key);
+            assert_eq!(accepted, json!({ "credentialId": id, "key_handle_hash": hash }));
+        }
+        let request_options = begin(&mut service, LOGIN, BANK, Some(&user)).await.expect(200);
+        assert_eq!(request_options["publicKey"]["rpId"], "login.bank.example");
+        assert_eq!(request_options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
+    }
+
+    async fn error_detail_identifies_missing_or_invalid_header(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let all_headers = headers(SHOP, Some(UNKNOWN_ID));
+        let assert_mentions = |rejected: TestResponse, name: &str| {
+            let problem = rejected.problem(400, "bad-setting");
+            let detail = problem["detail"].as_str().expect("text");
+            assert!(detail.to_lowercase().contains(&name.to_lowercase()), "{name}: {detail}");
+        };
+        for index in 0..5 {
+            let mut modified = all_headers.clone();
+            let (name, _) = modified.remove(index);
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            assert_mentions(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            modified.insert(index, (name, "  ".to_owned()));
+            assert_mentions(service.call_with_headers(Method::POST, LOGIN, Value::Null, &modified).await, name);
+            modified[index].1 = "x".repeat(300);
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &modified).await, name);
+            let duplicated = [all_headers.clone(), vec![all_headers[index].clone()]].concat();
+            assert_mentions(service.call_with_headers(Method::POST, REGISTER, Value::Null, &duplicated).await, name);
+        }
+        for (name, bad) in [
+            ("x-mfa-RPID", "shop.example/"),
+            ("x-mfa-RPID", "other.example"),
+            ("x-mfa-RPOrigin", "http://shop.example"),
+            ("x-mfa-RPOrigin", "https://shop.example/path"),
+            ("x-mfa-RPOrigin", "shop.example"),
+        ] {
+            let mut wrong = headers(SHOP, None);
+            bad.clone_into(&mut wrong.iter_mut().find(|(header, _)| *header == name).expect("a header").1);
+            let rejected = service.call_with_headers(Method::POST, REGISTER, Value::Null, &wrong).await;
+            assert_eq!(rejected.status, 400, "{name}: {bad}");
+            assert!(rejected.body.contains("x-mfa-RP"), "{name}: {bad}: {}", rejected.body);
+        }
+    }
+
+    async fn user_id_is_required_except_to_begin_registration(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key = Authenticator::new(1);
+        let creation_options = begin(&mut service, REGISTER, SHOP, None).await.expect(200);
+        let response = key.create(&creation_options, SHOP, |_| {});
+        for (method, route, body) in [
+            (Method::PUT, REGISTER, response),
+            (Method::POST, LOGIN, Value::Null),
+            (Method::DELETE, "/webauthn/user", Value::Null),
+            (Method::DELETE, "/webauthn/credential/AA", Value::Null),
+        ] {
+            let rejected = service.call_with_headers(method, route, body, &headers(SHOP, None)).await;
+            assert!(rejected.problem(400, "bad-setting")["detail"].as_str().expect("text").contains("UserUUID"), "{route}");
+        }
+        begin(&mut service, REGISTER, SHOP, Some("nonsense")).await.problem(400, "bad-setting");
+        for unknown_user in [UNKNOWN_ID, "nonsense"] {
+            begin(&mut service, LOGIN, SHOP, Some(unknown_user)).await.problem(404, "not-enrolled");
+        }
+    }
+
+    async fn unicode_names_are_accepted_and_icons_are_ignored(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut request_headers = headers(SHOP, None);
+        "Bäh \u{1f511}".clone_into(&mut request_headers[3].1);
+        request_headers.extend([("x-mfa-RPIcon", "https://shop.example/i.png".to_owned()), ("X-MFA-UserIcon", "x".repeat(2000))]);
+        let creation_options = service.call_with_headers(Method::POST, REGISTER, Value::Null, &request_headers).await.expect(200);
+        assert_eq!(creation_options["publicKey"]["user"]["name"], "Bäh \u{1f511}");
+    }
+
+    async fn header_errors_say_what_is_wrong(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        for (username, expected) in [
+            (None, "The header x-mfa-Username is missing or empty."),
+            (Some(b"Jos\xe9".as_slice()), "x-mfa-Username must be encoded as UTF-8."),
+            (Some(b"a\tb".as_slice()), "x-mfa-Username must be free of control characters"),
+            (Some([b'a'; 256].as_slice()), "x-mfa-Username must be 1 to 255 characters long."),
+        ] {
+            let mut request = service.http.request(Method::POST, "/api/v1/mfa/webauthn/register");
+            let credentials = [("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())];
+            for (name, value) in headers(SHOP, None).into_iter().chain(credentials).filter(|(name, _)| *name != "x-mfa-Username") {
+                request = request.header(name, value);
+            }
+            if let Some(username) = username {
+                request = request.header("x-mfa-Username", HeaderValue::from_bytes(username).expect("a value"));
+            }
+            let problem = service.http.send(request).await.problem(400, "bad-setting");
+            assert!(problem["detail"].as_str().expect("text").starts_with(expected), "{problem}");
+        }
+    }
+
+    async fn ceremonies_accept_parameters_in_json_body(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key = Authenticator::new(1);
+        let mut body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "username": "José 李", "residentKey": "discouraged" });
+        let options = service.post(REGISTER, body.clone()).await.expect(200);
+        let public_key = &options["publicKey"];
+        assert_eq!([&public_key["user"]["name"], &public_key["user"]["displayName"]], ["José 李"; 2]);
+        assert_eq!(public_key["rp"], json!({ "id": "shop.example", "name": "shop.example" }));
+        assert_eq!(public_key["authenticatorSelection"]["residentKey"], "discouraged");
+        body["userUuid"] = options["uuid"].clone();
+        body["credential"] = key.create(&options, SHOP, |_| {});
+        service.put(REGISTER, body.clone()).await.expect(200);
+        let options = service.post(LOGIN, body.clone()).await.expect(200);
+        body["credential"] = key.get(&options, SHOP, |_| {});
+        assert_eq!(service.put(LOGIN, body.clone()).await.expect(200)["key_handle_hash"], key_handle_hash(&key));
+
+        for (name, value) in [("rpId", "Shop.example"), ("rpOrigin", BANK), ("username", ""), ("userUuid", "ada"), ("residentKey", "yes")] {
+            let mut invalid = body.clone();
+            invalid[name] = value.into();
+            let problem = service.post(REGISTER, invalid).await.problem(400, "bad-setting");
+            assert!(problem["detail"].as_str().expect("text").starts_with(&format!("{name} must be ")), "{problem}");
+        }
+    }
+
+    async fn body_cannot_choose_the_user_if_parameters_are_in_headers(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let (victim, _) = register_key(&mut service, SHOP, None, &mut Authenticator::new(1)).await;
+        let body = json!({ "rpId": "shop.example", "rpOrigin": SHOP, "username": "eve", "userUuid": victim });
+        let options = service.call_with_headers(Method::POST, REGISTER, body, &headers(SHOP, None)).await.expect(200);
+        assert_ne!(options["uuid"], victim);
+    }
+
+    async fn list_shows_keys_of_own_user_with_last_use(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
+        let mut shop_key = Authenticator::new(1);
+        let mut bank_key = Authenticator::new(2);
+        let (user, shop_hash) = register_key(&mut service, SHOP, None, &mut shop_key).await;
+        let (_, bank_hash) = register_key(&mut service, BANK, Some(&user), &mut bank_key).await;
+        log_in(&mut service, BANK, &user, &mut bank_key).await.expect(200);
+        let header = [("x-mfa-UserUUID", user)];
+        let list = service.call_with_headers(Method::GET, CREDENTIALS, Value::Null, &header).await.expect(200);
+        let summary = |key: &Value| json!([key["key_handle_hash"], key["rpId"], key["lastUsedAt"].is_string()]);
+        let keys: Vec<_> = list["credentials"].as_array().expect("a list").iter().map(summary).collect();
+        assert_eq!(keys, [json!([shop_hash, "shop.example", false]), json!([bank_hash, "login.bank.example", true])]);
+        assert_eq!(list["credentials"][0]["credentialId"], BASE64URL_NOPAD.encode(&shop_key.id));
+        other.call_with_headers(Method::GET, CREDENTIALS, Value::Null, &header).await.problem(404, "not-enrolled");
+    }
+
+    async fn failed_webauthn_ceremonies_return_specific_error_types(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key = Authenticator::new(1);
+        let (user, _) = register_key(&mut service, SHOP, None, &mut key).await;
+
+        let creation_options = begin(&mut service, REGISTER, SHOP, Some(&user)).await.expect(200);
+        assert_eq!(creation_options["publicKey"]["excludeCredentials"].as_array().map(Vec::len), Some(1));
+        let repeated = key.create(&creation_options, SHOP, |_| {});
+        finish(&mut service, REGISTER, SHOP, &user, repeated.clone()).await.problem(409, "already-enrolled");
+        finish(&mut service, REGISTER, SHOP, &user, repeated).await.problem(422, "key-refused");
+        let creation_options = begin(&mut service, REGISTER, SHOP, Some(&user)).await.expect(200);
+        let wrong_origin = Authenticator::new(2).create(&creation_options, "https://evil.example", |_| {});
+        finish(&mut service, REGISTER, SHOP, &user, wrong_origin).await.problem(422, "key-refused");
+
+        let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
+        let mut cloned_key = key.clone();
+        let response = key.get(&request_options, SHOP, |_| {});
+        finish(&mut service, LOGIN, SHOP, &user, response.clone()).await.expect(200);
+        finish(&mut service, LOGIN, SHOP, &user, response).await.problem(401, "key-refused");
+        log_in(&mut service, SHOP, &user, &mut cloned_key).await.problem(401, "key-cloned");
+        let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
+        let response = key.get(&request_options, SHOP, |_| {});
+        finish(&mut service, LOGIN, BANK, &user, response).await.problem(401, "key-refused");
+
+        for route in [REGISTER, LOGIN] {
+            for body in [json!({}), json!([]), json!("x"), json!({ "id": "AA", "rawId": 7 })] {
+                finish(&mut service, route, SHOP, &user, body).await.problem(400, "malformed");
+            }
+        }
+        begin(&mut service, LOGIN, BANK, Some(&user)).await.problem(404, "not-enrolled");
+    }
+
+    async fn user_of_other_client_is_not_found(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut other = service_for(&app, "bob@example.org").await;
+        let mut key = Authenticator::new(1);
+        let (user, hash) = register_key(&mut service, SHOP, None, &mut key).await;
+        let headers = headers(SHOP, Some(&user));
+        begin(&mut other, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
+        let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
+        let response = key.get(&request_options, SHOP, |_| {});
+        finish(&mut other, LOGIN, SHOP, &user, response.clone()).await.problem(404, "not-enrolled");
+        let path = format!("/webauthn/credential/{hash}");
+        other.call_with_headers(Method::DELETE, &path, Value::Null, &headers).await.problem(404, "not-enrolled");
+        other.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &headers).await.expect(204);
+        // User ids are scoped per API client, so the same id refers to a different user here.
+        let other_options = begin(&mut other, REGISTER, SHOP, Some(&user)).await.expect(200);
+        assert_eq!(other_options["publicKey"]["excludeCredentials"], json!([]));
+        begin(&mut other, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
+        finish(&mut service, LOGIN, SHOP, &user, response).await.expect(200);
+    }
+
+    async fn credentials_can_be_deleted_individually_or_with_their_user(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut service = service(&app).await;
+        let mut key_a = Authenticator::new(1);
+        let mut key_b = Authenticator::new(2);
+        let (user, hash) = register_key(&mut service, SHOP, None, &mut key_a).await;
+        register_key(&mut service, SHOP, Some(&user), &mut key_b).await;
+        // Deletion does not require the relying party headers.
+        let user_header = [("x-mfa-UserUUID", user.clone())];
+        let path = format!("/webauthn/credential/{hash}");
+        service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.expect(204);
+        service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
+        for invalid_hash in ["nonsense", "%00", "%F0%9F%94%91"] {
+            let path = format!("/webauthn/credential/{invalid_hash}");
+            service.call_with_headers(Method::DELETE, &path, Value::Null, &user_header).await.problem(404, "not-enrolled");
+        }
+        log_in(&mut service, SHOP, &user, &mut key_b).await.expect(200);
+        let request_options = begin(&mut service, LOGIN, SHOP, Some(&user)).await.expect(200);
+        assert_eq!(request_options["publicKey"]["allowCredentials"].as_array().map(Vec::len), Some(1));
+        for _ in 0..2 {
+            service.call_with_headers(Method::DELETE, "/webauthn/user", Value::Null, &user_header).await.expect(204);
+        }
+        begin(&mut service, LOGIN, SHOP, Some(&user)).await.problem(404, "not-enrolled");
+        register_key(&mut service, SHOP, None, &mut key_b).await;
+    }
+}

@@ -1,0 +1,8 @@
+//! Enrolling and verifying each kind of factor.
+
+mod codes;
+mod extra_kind;
+pub mod hotp;
+mod pages_and_api;
+mod races;
+mod security_keys;

@@ -1,0 +1,91 @@
+//! The page behind the link in an invitation.
+
+use postern_app::ui::path::Page;
+use postern_app::users::Invitee;
+use postern_core::model::Language;
+use testkit::account::{ADA, GRACE, emailed_link, forms, is_signed_in, signed_in, wait_for_emails};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
+use testkit::phone::Phone;
+use testkit::visit::{forms::CHECK_TOTP, level};
+
+const ACCEPT: &str = "/forms/invitation";
+
+/// Invites Ada, and returns the path of her link.
+async fn invite(app: &TestApp) -> String {
+    let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
+    let invitee = Invitee { display_name: Some("Ada".to_owned()), ..invitee };
+    app.services().admin.invite(invitee).await.expect("an invitation");
+    emailed_link(app, ADA, "You are invited").await
+}
+
+async fn accept(browser: &mut Browser, link: &str) {
+    let page = browser.open(link).await;
+    assert_eq!(browser.submit(&page, ACCEPT, &[]).await.path, Page::AddFactor.path());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn link_survives_a_mail_scanner_and_works_once_on_a_page_that_was_open_for_days() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let link = invite(&app).await;
+    app.browser().open(&link).await.page(200, "Welcome, Ada");
+    let mut ada = app.browser();
+    let mut other = app.browser();
+    let page = ada.open(&link).await;
+    let other_page = other.open(&link).await;
+    app.advance(3 * 24 * 3600);
+    assert_eq!(ada.submit(&page, ACCEPT, &[]).await.path, Page::AddFactor.path());
+    assert_eq!(level(&mut ada).await, 1);
+
+    other.submit(&other_page, ACCEPT, &[]).await.page(200, "This invitation was accepted");
+    other.open(&link).await.page(200, "This invitation was accepted");
+    assert_eq!(level(&mut other).await, 0);
+    assert_eq!(ada.get(&link).await.location().as_deref(), Some(Page::Account.path()));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn accepting_in_a_browser_of_another_account_says_so_and_signs_that_account_out() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let link = invite(&app).await;
+    let mut browser = signed_in(&app, GRACE).await;
+    let earlier_id = browser.session_id().to_owned();
+    let page = browser.open(&link).await;
+    assert!(page.text().contains(&format!("This browser is signed in as {GRACE}")), "{}", page.text());
+    let response = browser.post(&page, ACCEPT, &[]).await;
+    assert_eq!(response.location().as_deref(), Some(Page::AddFactor.path()));
+    assert!(response.header("clear-site-data").is_some());
+    assert!(!is_signed_in(&browser, &earlier_id).await);
+    assert!(browser.open(Page::Profile.path()).await.text().contains(ADA));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn revoked_link_asks_for_a_new_invitation_and_signs_nobody_out() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let link = invite(&app).await;
+    let mut browser = signed_in(&app, GRACE).await;
+    let page = browser.open(&link).await;
+    app.services().admin.revoke_invitation(&ADA.parse().expect("an address")).await.expect("an invitation");
+    browser.submit(&page, ACCEPT, &[]).await.page(200, "This link no longer works");
+    for path in [&*link, "/invitation", "/invitation?ticket=%00"] {
+        browser.open(path).await.page(200, "This link no longer works");
+    }
+    assert_eq!(level(&mut browser).await, 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn invitation_first_method_and_recovery_codes_take_two_emails() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut ada = app.browser();
+    accept(&mut ada, &invite(&app).await).await;
+    let enrolment = ada.api_post("/totp", serde_json::json!({})).await.expect(201);
+    let code = Phone::scan(enrolment["uri"].as_str().expect("a link")).code_at(app.unix_time());
+    assert_eq!(ada.post_form(CHECK_TOTP, &[("code", &code)]).await.texts("#codes code").len(), 10);
+
+    // The queue starts its deliveries in order, so this email marks the end.
+    app.advance(1);
+    ada.post_form(forms::EXPORT, &[]).await;
+    wait_for_emails(&app, ADA, "exported", 1).await;
+    wait_for_emails(&app, ADA, "A sign-in method was added", 1).await;
+    let subjects: Vec<_> = app.mail.received().into_iter().map(|email| email.subject).collect();
+    assert_eq!(subjects.len(), 3, "{subjects:?}");
+}

@@ -1,0 +1,12 @@
+//! Signing in, signing up and step-up.
+
+mod devices;
+mod enumeration;
+pub mod factors;
+mod faults;
+mod invitation;
+mod passkeys;
+mod pending;
+mod races;
+pub mod step_up;
+mod steps;

@@ -1,0 +1,217 @@
+//! Step-up authentication: after ten minutes, account changes require re-verification and are then resumed.
+
+use postern_core::testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::account::{
+    ADA, GRACE, Owner, codes_sent_to, factor_id, factors, forms, open_rename_page, session_count, signed_in,
+    wait_for_code, wait_for_emails,
+};
+use testkit::app::TestApp;
+use testkit::browser::{Browser, TestResponse};
+use testkit::on_each_store;
+use testkit::phone::Phone;
+
+/// One second past the step-up window.
+pub const STALE_SECS: u64 = 601;
+
+/// Follows the redirect to `/step-up`, verifies a TOTP code and returns the next page.
+async fn pass_step_up(app: &TestApp, owner: &mut Owner, rejected: TestResponse, action: &str) -> TestResponse {
+    assert_eq!((rejected.status, rejected.location().as_deref()), (303, Some("/step-up")), "{rejected:?}");
+    let step_up_page = owner.browser.follow(rejected).await;
+    step_up_page.page(200, "Confirm it’s you");
+    assert!(step_up_page.text().contains(&format!("You are about to {action}.")), "{}", step_up_page.text());
+    let code = owner.next_code(app);
+    owner.browser.submit(&step_up_page, forms::STEP_UP, &[("code", &code)]).await
+}
+
+/// Like [`pass_step_up`], and asserts that the next page has a button to resubmit `form`.
+async fn step_up_to_confirmation(
+    app: &TestApp,
+    owner: &mut Owner,
+    rejected: TestResponse,
+    form: &str,
+    [action, button]: [&str; 2],
+) -> TestResponse {
+    let page = pass_step_up(app, owner, rejected, action).await;
+    page.page(200, "Identity confirmed");
+    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);
+    assert_eq!((page.flash_message(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
+    page
+}
+
+/// Adds a security key and returns its API path.
+pub async fn add_key(browser: &mut Browser, key: &mut Authenticator) -> String {
+    let options = browser.api_post("/security-keys/registration", json!({})).await.expect(200);
+    let response = key.create(&options, &browser.origin, |_| {});
+    let added = browser.api(Method::PUT, "/security-keys/registration", response).await.expect(201);
+    format!("/security-keys/{}", added["id"].as_str().expect("an id"))
+}
+
+on_each_store! {
+    async fn rename_resumes_after_step_up(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let page = open_rename_page(&mut owner.browser).await;
+        let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
+        let action = ["rename a sign-in method", "Rename method to “Blue telephone”"];
+        let page = step_up_to_confirmation(&app, &mut owner, rejected, forms::RENAME, action).await;
+        assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
+        owner.browser.open("/step-up").await.page(200, "Identity confirmed");
+        owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Security");
+        assert!(factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
+    }
+
+    async fn address_change_resumes_after_step_up(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let page = owner.browser.open("/account/address").await;
+        let rejected = owner.browser.post(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        let button = format!("Send a code to {GRACE}");
+        let action = ["change your email address", &button];
+        let next_page = step_up_to_confirmation(&app, &mut owner, rejected, forms::ADDRESS_SEND, action).await;
+        assert_eq!(codes_sent_to(&app, GRACE).len(), 0, "no email before the confirmation");
+        let page = owner.browser.submit(&next_page, forms::ADDRESS_SEND, &[]).await;
+        let code = wait_for_code(&app, GRACE, 0).await;
+        app.advance(300);
+        let expired = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        assert_eq!(expired.location().as_deref(), Some("/account/address"), "the code has expired");
+        owner.refresh(&app).await;
+        let page = owner.browser.open("/account/address").await;
+        let page = owner.browser.submit(&page, "/forms/account/address/resend", &[]).await;
+        let code = wait_for_code(&app, GRACE, 1).await;
+        let result_page = owner.browser.submit(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        result_page.page(200, "Profile");
+        assert!(result_page.text().contains(GRACE), "{}", result_page.text());
+        for address in [ADA, GRACE] {
+            wait_for_emails(&app, address, "address", 1).await;
+        }
+    }
+
+    async fn step_up_does_not_consume_address_change_code(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(480);
+        let page = owner.browser.open("/account/address").await;
+        let page = owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        let code = wait_for_code(&app, GRACE, 0).await;
+        app.advance(180);
+        let rejected = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        let next_page = pass_step_up(&app, &mut owner, rejected, "change your email address").await;
+        assert_eq!(next_page.path, "/account/address", "the code is typed once more");
+        let result_page = owner.browser.submit(&next_page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
+        result_page.page(200, "Profile");
+        assert!(result_page.text().contains(GRACE));
+    }
+
+    async fn account_changes_require_step_up_and_confirmation(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let mut other = owner.sign_in_again(&app, ADA).await;
+        let id = factor_id(&mut owner.browser, "totp").await;
+        let page = owner.browser.open("/account/security").await;
+        let handle = page.attribute("input[name='device']", "value").expect("a handle");
+        let removal = format!("/account/remove?factor={id}");
+        let remove = ["remove a sign-in method", "Remove “Authenticator app”"];
+        for (page_path, form, fields, action) in [
+            (removal.as_str(), forms::REMOVE, vec![], remove),
+            ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
+            ("/account/security", forms::SIGN_OUT_DEVICE, vec![("device", handle.as_str())], ["sign out a device", "Sign out device"]),
+            ("/account/security", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
+            ("/account/profile", forms::EXPORT, vec![], ["export your data", "Export data"]),
+            ("/hotp", "/forms/hotp/begin", vec![], ["add a sign-in method", "Set up a hardware token"]),
+            ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
+        ] {
+            app.advance(STALE_SECS);
+            let page = owner.browser.open(page_path).await;
+            let rejected = owner.browser.post(&page, form, &fields).await;
+            step_up_to_confirmation(&app, &mut owner, rejected, form, action).await;
+            assert_eq!((session_count(&mut owner.browser).await, session_count(&mut other).await), (2, 2), "{form}");
+        }
+        assert_eq!(factors(&mut owner.browser).await.len(), 2, "nothing was done");
+        let page = owner.browser.open("/step-up").await;
+        owner.browser.submit(&page, forms::DELETE, &[]).await.page(200, "Sign in");
+    }
+
+    async fn email_code_does_not_satisfy_step_up_if_totp_is_enrolled(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(600);
+        let page = open_rename_page(&mut owner.browser).await;
+        owner.browser.submit(&page, forms::RENAME, &[("name", "One")]).await.page(200, "Security");
+        app.advance(1);
+        let before = codes_sent_to(&app, ADA).len();
+        owner.browser.api_post("/otp", json!({ "email": ADA })).await.expect(202);
+        let code = wait_for_code(&app, ADA, before).await;
+        assert_eq!(owner.browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
+        let page = open_rename_page(&mut owner.browser).await;
+        let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Two")]).await;
+        assert_eq!(rejected.location().as_deref(), Some("/step-up"));
+        assert!(!owner.browser.open("/step-up").await.has_form(forms::STEP_UP_SEND));
+    }
+
+    async fn step_up_falls_back_to_email_if_no_second_factor_is_enrolled(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut browser = signed_in(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let problem = browser.api_post("/totp", json!({})).await.problem(403, "step-up");
+        assert_eq!(problem["factors"], json!(["email"]));
+        let page = browser.open("/totp").await;
+        let rejected = browser.post(&page, "/forms/totp/begin", &[]).await;
+        assert_eq!(rejected.location().as_deref(), Some("/step-up"));
+        let page = browser.follow(rejected).await;
+        let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
+        let code = wait_for_code(&app, ADA, 1).await;
+        let next_page = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await;
+        next_page.page(200, "Identity confirmed");
+        browser.submit(&next_page, "/forms/totp/begin", &[]).await.page(200, "");
+        browser.api_post("/totp", json!({})).await.expect(201);
+    }
+
+    async fn failed_step_up_keeps_pending_action(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        app.advance(STALE_SECS);
+        let page = open_rename_page(&mut owner.browser).await;
+        let page = owner.browser.submit(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
+        for input in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
+            let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", input)]).await;
+            page.page(200, "Confirm it’s you");
+            let intro_text = "You are about to rename a sign-in method.";
+            assert!(page.flash_message().is_some() && page.text().contains(intro_text), "{}", page.text());
+        }
+        let code = owner.next_code(&app);
+        let next_page = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
+        next_page.page(200, "Identity confirmed");
+        assert!(next_page.body.contains("Blue telephone"));
+    }
+
+    async fn step_up_error_lists_accepted_factor_kinds(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let path = add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
+        let enrolment = owner.browser.api_post("/hotp", json!({})).await.expect(201);
+        let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
+        let confirmed = owner.browser.api_post("/hotp/verify", json!({ "otp": token.hotp_code(token.counter()) })).await;
+        assert_eq!(confirmed.expect(200)["status"], true);
+        add_key(&mut owner.browser, &mut Authenticator::new(2)).await;
+        let before = factors(&mut owner.browser).await;
+        app.advance(STALE_SECS);
+        for (method, path, body) in [
+            (Method::DELETE, "/hotp", Value::Null),
+            (Method::DELETE, "/totp", Value::Null),
+            (Method::POST, "/security-keys/registration", json!({})),
+            (Method::PATCH, path.as_str(), json!({ "name": "Red key" })),
+        ] {
+            let problem = owner.browser.api(method.clone(), path, body).await.problem(403, "step-up");
+            assert_eq!(problem["factors"], json!(["totp", "security-key", "hotp"]), "{method} {path}");
+        }
+        assert_eq!(factors(&mut owner.browser).await, before);
+        owner.refresh(&app).await;
+        owner.browser.api(Method::DELETE, "/hotp", Value::Null).await.expect(204);
+        let problem = owner.browser.api(Method::DELETE, &path, Value::Null).await.problem(403, "step-up");
+        assert_eq!(problem["factors"], json!(["security-key"]));
+    }
+}

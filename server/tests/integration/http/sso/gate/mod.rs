@@ -1,0 +1,8 @@
+//! Forward auth, as browsers and reverse proxies use it.
+
+pub mod app_passwords;
+mod applications;
+mod domains;
+pub mod flow;
+mod headers;
+mod return_address;

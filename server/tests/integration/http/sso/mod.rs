@@ -1,0 +1,5 @@
+//! Signing in to applications: forward auth, OpenID Connect and RADIUS.
+
+pub mod gate;
+pub mod oidc;
+mod radius;

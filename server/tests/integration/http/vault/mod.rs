@@ -1,0 +1,6 @@
+//! The vault's API and its offline cache.
+
+pub mod api;
+mod large;
+mod offline;
+mod races;

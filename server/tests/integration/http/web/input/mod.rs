@@ -1,0 +1,7 @@
+//! Invalid, hostile and untidy input to every form and API route.
+
+pub mod api;
+mod invalid;
+mod markup;
+mod pasted;
+mod refusals;

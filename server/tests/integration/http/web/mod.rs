@@ -1,0 +1,15 @@
+//! What all pages and APIs share: sessions, headers, forms and the OpenAPI document.
+
+mod features;
+mod guard;
+pub mod headers;
+pub mod input;
+mod isolation;
+mod messages;
+mod modules;
+mod openapi;
+mod pages;
+mod paths;
+mod session_api;
+mod sessions;
+mod submissions;

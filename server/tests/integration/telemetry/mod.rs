@@ -1,0 +1,4 @@
+//! Logs and metrics.
+
+pub mod logs;
+mod metrics;
