@@ -9,10 +9,9 @@ use axum::Json;
 use axum::extract::State;
 use axum::routing::options;
 use http::{HeaderName, StatusCode, header};
-use postern_app::api::ApiRouter;
 use postern_app::api::refusals::{ErrorResponses, MonitoringRoute};
 use postern_app::api::schemas::ServiceStatus;
-use postern_app::api::tag;
+use postern_app::api::{ApiRouter, Tag};
 use postern_app::maintenance::{Maintenance, NotReady};
 use postern_app::routes;
 use serde::Serialize;
@@ -100,8 +99,14 @@ impl StoreHealth {
     }
 }
 
+const TAG: Tag = Tag {
+    name: "Health",
+    description: "For monitoring. These routes respond under any host name and need no session.",
+    position: 140,
+};
+
 pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> ApiRouter<S> {
-    let router = routes!(alive).merge(routes!(ready)).with_state(health);
+    let router = ApiRouter::tagged(TAG).merge(routes!(alive)).merge(routes!(ready)).with_state(health);
     PATHS.into_iter().fold(router, |router, path| router.route(path, options(allowed_methods)))
 }
 
@@ -135,7 +140,7 @@ struct Ready {
     get,
     path = "/healthz",
     operation_id = "alive",
-    tag = tag::HEALTH,
+    tag = TAG.name,
     security(()),
     responses((status = OK, description = "The process is alive.", body = Alive), ErrorResponses<(MonitoringRoute,)>),
 )]
@@ -148,7 +153,7 @@ async fn alive() -> Json<Alive> {
     get,
     path = "/readyz",
     operation_id = "ready",
-    tag = tag::HEALTH,
+    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "The process can handle requests.", body = Ready),

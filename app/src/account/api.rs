@@ -8,8 +8,14 @@ use crate::api::schemas::FactorKind;
 use crate::session::StartSession;
 use crate::users::Users;
 
+const TAG: Tag = Tag {
+    name: "Session",
+    description: "The session of a browser: the same session, factors and limits as on the pages of the portal. It is kept in a cookie.",
+    position: 10,
+};
+
 pub(super) fn routes() -> ApiRouter<Users> {
-    routes!(show, end)
+    ApiRouter::tagged(TAG).merge(routes!(show, end))
 }
 
 /// The state of a session.
@@ -56,7 +62,7 @@ struct FactorResponse {
     get,
     path = "/api/v1/session",
     operation_id = "showSession",
-    tag = tag::SESSION,
+    tag = TAG.name,
     security((), ("session" = [])),
     responses(
         (status = OK, description = "The session.", body = SessionResponse,
@@ -89,7 +95,7 @@ async fn show(State(users): State<Users>, request: Parts) -> ApiResult<impl Into
     delete,
     path = "/api/v1/session",
     operation_id = "endSession",
-    tag = tag::SESSION,
+    tag = TAG.name,
     security(("session" = [])),
     responses(
         (status = NO_CONTENT, description = "The session has ended and the cookie is deleted."),

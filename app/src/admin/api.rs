@@ -16,6 +16,7 @@ use super::error::{AdminRefusal, Result};
 use super::inspect::AccountQuery;
 use super::invitees::{InviteeFields, parse_groups};
 use super::operation::{AccountOperation, parse};
+use super::problems::{self, AdminObject, FileImport, TokenRoute};
 use super::service::AdminService;
 use super::status_api::Process;
 use super::views::{
@@ -30,8 +31,17 @@ use postern_core::engine::Paged;
 
 pub(super) const PREFIX: &str = "/api/v1/admin";
 
+pub(super) const TAG: Tag = Tag {
+    name: "Administration",
+    description: "Accounts, invitations, hardware tokens and the audit log. These routes take a bearer token, which a person with a \
+         role creates at `/admin/api-tokens`. A token has those of its scopes that its creator's role has now.",
+    position: 130,
+};
+
 pub fn routes(process: Arc<dyn Process>) -> ApiRouter<Authorizer> {
-    routes!(list_accounts)
+    ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(list_accounts))
         .merge(routes!(get_account))
         .merge(routes!(diagnose).map(|router| router.route_layer(Extension(process))))
         .merge(routes!(check_access))
@@ -98,7 +108,7 @@ struct AddressPath {
     get,
     path = "/accounts",
     operation_id = "listAccounts",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountQuery, Cursor),
     responses(
@@ -119,7 +129,7 @@ async fn list_accounts(
     get,
     path = "/accounts/{account}",
     operation_id = "getAccount",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath),
     responses(
@@ -138,7 +148,7 @@ async fn get_account(admin: AdminService, Path(path): Path<AccountPath>) -> ApiR
     get,
     path = "/accounts/{account}/diagnosis",
     operation_id = "diagnoseAccount",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath),
     responses(
@@ -178,7 +188,7 @@ struct AccessCheck {
     get,
     path = "/accounts/{account}/access",
     operation_id = "checkAccess",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(AccountPath, AccessQuery),
     responses(
@@ -200,7 +210,7 @@ async fn check_access(
     post,
     path = "/accounts/{account}/actions",
     operation_id = "changeAccount",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(AccountPath),
     request_body(content = AccountOperation, description = "The change."),
@@ -226,7 +236,7 @@ async fn change_account(
     delete,
     path = "/reserved-addresses/{address}",
     operation_id = "releaseAddress",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(AddressPath),
     responses(
@@ -255,7 +265,7 @@ struct InvitationList {
     get,
     path = "/invitations",
     operation_id = "listInvitations",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(Cursor),
     responses(
@@ -275,7 +285,7 @@ async fn list_invitations(admin: AdminService, Query(query): Query<Cursor>) -> A
     post,
     path = "/invitations",
     operation_id = "invite",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:support"])),
     request_body(content = InviteeFields, description = "The person."),
     responses(
@@ -306,7 +316,7 @@ struct InvitationFile {
     post,
     path = "/invitations/import",
     operation_id = "importInvitations",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:support"])),
     request_body(content = InvitationFile, description = "The file. At most 4.5 MiB."),
     responses(
@@ -327,7 +337,7 @@ async fn import_invitations(
     delete,
     path = "/invitations/{address}",
     operation_id = "revokeInvitation",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(AddressPath),
     responses(
@@ -354,7 +364,7 @@ struct HardwareTokenList {
     get,
     path = "/hardware-tokens",
     operation_id = "listHardwareTokens",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(Cursor),
     responses(
@@ -385,7 +395,7 @@ struct KeyFile {
     post,
     path = "/hardware-tokens/import",
     operation_id = "importHardwareTokens",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = KeyFile, description = "The file. At most 4.5 MiB."),
     responses(
@@ -411,7 +421,7 @@ struct SerialPath {
     delete,
     path = "/hardware-tokens/{serial}/holder",
     operation_id = "unassignHardwareToken",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:support"])),
     params(SerialPath),
     responses(
@@ -440,7 +450,7 @@ struct AuditEventList {
     get,
     path = "/audit/events",
     operation_id = "listAuditEvents",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["audit:read"])),
     params(AuditQuery, Cursor),
     responses(
@@ -472,7 +482,7 @@ pub(super) struct ExportQuery {
     get,
     path = "/audit/export",
     operation_id = "exportAuditEvents",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["audit:read"])),
     params(AuditQuery, ExportQuery),
     responses(
@@ -504,7 +514,7 @@ pub(super) async fn export_response(admin: &AdminService, query: &AuditQuery, ex
     get,
     path = "/audit/verification",
     operation_id = "verifyAuditLog",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["audit:read"])),
     responses(
         (status = OK, description = "The result.", body = Verification),

@@ -3,10 +3,11 @@
 use axum::extract::Query;
 
 use super::access::Authorizer;
-use super::api::PREFIX;
+use super::api::{PREFIX, TAG};
 use super::applications::{ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView};
 use super::groups::{GroupFields, GroupView};
 use super::operation::parse;
+use super::problems::{AdminObject, TokenRoute};
 use super::service::AdminService;
 use crate::api::prelude::*;
 use crate::applications::ApplicationFields;
@@ -69,7 +70,7 @@ struct GroupList {
     get,
     path = "/applications",
     operation_id = "listApplications",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The applications.", body = ApplicationList),
@@ -85,7 +86,7 @@ async fn list_applications(admin: AdminService) -> ApiResult<Json<ApplicationLis
     post,
     path = "/applications",
     operation_id = "addApplication",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = ApplicationFields, description = "The settings."),
     responses(
@@ -106,7 +107,7 @@ async fn register_application(
     get,
     path = "/applications/{application}",
     operation_id = "getApplication",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     params(ApplicationPath),
     responses(
@@ -128,7 +129,7 @@ async fn get_application(
     patch,
     path = "/applications/{application}",
     operation_id = "changeApplication",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(ApplicationPath, DryRun),
     request_body(content = ApplicationFields, description = "The settings that change."),
@@ -154,7 +155,7 @@ async fn change_application(
     delete,
     path = "/applications/{application}",
     operation_id = "removeApplication",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(ApplicationPath),
     responses(
@@ -178,7 +179,7 @@ async fn remove_application(
     post,
     path = "/applications/{application}/secrets",
     operation_id = "createClientSecret",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(ApplicationPath),
     responses(
@@ -199,7 +200,7 @@ async fn replace_secret(
     delete,
     path = "/applications/{application}/secrets/previous",
     operation_id = "removePreviousClientSecret",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(ApplicationPath),
     responses(
@@ -223,7 +224,7 @@ async fn remove_previous_secret(
     get,
     path = "/groups",
     operation_id = "listGroups",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The groups.", body = GroupList),
@@ -239,7 +240,7 @@ async fn list_groups(admin: AdminService) -> ApiResult<Json<GroupList>> {
     post,
     path = "/groups",
     operation_id = "createGroup",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = GroupFields, description = "The name and the description."),
     responses(
@@ -262,7 +263,7 @@ async fn create_group(
     patch,
     path = "/groups/{group}",
     operation_id = "changeGroup",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(GroupPath),
     request_body(content = GroupFields, description = "The settings that change."),
@@ -287,7 +288,7 @@ async fn change_group(
     delete,
     path = "/groups/{group}",
     operation_id = "deleteGroup",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(GroupPath),
     responses(

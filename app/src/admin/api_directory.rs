@@ -4,11 +4,12 @@ use axum::extract::Query;
 use http::header;
 
 use super::access::Authorizer;
-use super::api::{AccountPath, PREFIX};
+use super::api::{AccountPath, PREFIX, TAG};
 use super::api_applications::NoParameters;
 use super::directory::{DirectoryDetails, DirectoryRequest, RunResult};
 use super::error::{AdminRefusal, UseCaseError};
 use super::operation::parse;
+use super::problems::{AdminObject, TokenRoute};
 use super::service::AdminService;
 use crate::api::prelude::*;
 use crate::directory::{Failure, Report, Run};
@@ -93,7 +94,7 @@ impl From<RunResult> for DirectoryRunResult {
     get,
     path = "/directory",
     operation_id = "getDirectory",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:read"])),
     responses(
         (status = OK, description = "The state.", body = DirectoryDetails),
@@ -111,7 +112,7 @@ async fn get_directory(admin: AdminService) -> ApiResult<Json<DirectoryDetails>>
     post,
     path = "/directory/runs",
     operation_id = "startDirectoryRun",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     request_body(content = DirectoryRunFields, description = "What to do."),
     responses(
@@ -143,7 +144,7 @@ async fn start_run(
     delete,
     path = "/accounts/{account}/directory-link",
     operation_id = "unlinkAccount",
-    tag = tag::ADMINISTRATION,
+    tag = TAG.name,
     security(("adminToken" = ["accounts:manage"])),
     params(AccountPath),
     responses(

@@ -4,6 +4,7 @@ use postern_core::engine::{self, ProductRefusal};
 use postern_core::model::{GroupName, Refusal, Timestamp};
 use serde::{Deserialize, Serialize};
 
+use super::problems;
 use crate::api::{Problem, ToProblem, problem_kind};
 use crate::applications::{HostProblem, InvalidField};
 use crate::import::FileProblem;
@@ -275,12 +276,12 @@ impl ToProblem for AdminRefusal {
             Self::TooManyInvalidTokens { until } | Self::TooManyTestEmails { until } => {
                 return Problem::from(problem_kind::TOO_MANY_REFUSALS).retry_at(*until);
             }
-            Self::InvalidToken => problem_kind::INVALID_TOKEN,
+            Self::InvalidToken => problems::INVALID_TOKEN,
             Self::Forbidden
             | Self::NotWithToken
             | Self::KeyNotConfirmed
             | Self::OwnAccount
-            | Self::AdministratorsInvitation => problem_kind::FORBIDDEN,
+            | Self::AdministratorsInvitation => problems::FORBIDDEN,
             Self::NoAccount
             | Self::FormerAddress
             | Self::NoInvitation
@@ -291,7 +292,7 @@ impl ToProblem for AdminRefusal {
             | Self::NoGroup(_)
             | Self::NoPreviousSecret
             | Self::NoDirectory
-            | Self::Shared(Refusal::NotEnrolled) => problem_kind::NO_ADMIN_OBJECT,
+            | Self::Shared(Refusal::NotEnrolled) => problems::NO_ADMIN_OBJECT,
             Self::Invalid(_)
             | Self::InvalidGroup(_)
             | Self::NoGroupChosen
@@ -332,7 +333,7 @@ impl ToProblem for AdminRefusal {
             | Self::TooManyEmails { .. }
             | Self::TooMany
             | Self::AuditLogModified(_)
-            | Self::Shared(_) => problem_kind::ADMIN_CONFLICT,
+            | Self::Shared(_) => problems::ADMIN_CONFLICT,
         };
         Problem::new(kind, [vec![self.message()], self.details()].concat().join(" "))
     }

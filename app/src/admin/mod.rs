@@ -48,6 +48,7 @@ mod operator;
 mod overview;
 mod people;
 mod person;
+mod problems;
 mod reminders;
 mod reviewed_change;
 mod roles;

@@ -10,10 +10,10 @@ use http::{HeaderValue, header};
 use postern_core::model::{Network, Timestamp};
 use postern_core::port::{Clock, Mailer};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
-use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
 use super::auth::{AdminAuthenticator, Login};
+use super::problems::{self, AdminRoute};
 use super::service::AdminService;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
@@ -98,8 +98,12 @@ pub struct StoreStatus {
     pub is_up: bool,
 }
 
+const TAG: Tag =
+    Tag { name: "Operators", description: "Status of the server and the database, and the log level.", position: 160 };
+
 pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> ApiRouter<S> {
-    let routes = routes!(server)
+    let routes = ApiRouter::tagged(TAG)
+        .merge(routes!(server))
         .merge(routes!(database))
         .merge(routes!(logging, set_log_filter))
         .map(|routes| routes.route_layer(from_fn_with_state(operators.clone(), authenticate)));
@@ -127,7 +131,7 @@ struct Server {
     get,
     path = "/server",
     operation_id = "aboutServer",
-    tag = tag::OPERATORS.0,
+    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
 )]
@@ -171,7 +175,7 @@ enum Kind {
     get,
     path = "/database",
     operation_id = "aboutDatabase",
-    tag = tag::OPERATORS.0,
+    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
 )]
@@ -195,7 +199,7 @@ struct Logging {
     get,
     path = "/logging",
     operation_id = "logging",
-    tag = tag::OPERATORS.0,
+    tag = TAG.name,
     security(("operator" = [])),
     responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
 )]
@@ -210,7 +214,7 @@ async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
     put,
     path = "/logging",
     operation_id = "setLogging",
-    tag = tag::OPERATORS.0,
+    tag = TAG.name,
     security(("operator" = [])),
     request_body(content = Logging, description = "The new log level."),
     responses(
@@ -266,7 +270,7 @@ async fn authenticate(
 
 fn unauthorized() -> Response {
     let problem =
-        Problem::new(problem_kind::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
+        Problem::new(problems::WRONG_ADMIN_CREDENTIALS, "The operator's name or password is missing or wrong.");
     let mut response = problem.into_response();
     response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
     response
@@ -274,9 +278,7 @@ fn unauthorized() -> Response {
 
 /// Describes the authentication of operators for the OpenAPI document.
 fn description() -> OpenApi {
-    let (name, summary) = tag::OPERATORS;
     let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(SCHEME_DESCRIPTION)).build();
     let components = ComponentsBuilder::new().security_scheme(SCHEME, SecurityScheme::Http(basic)).build();
-    let tag = TagBuilder::new().name(name).description(Some(summary)).build();
-    OpenApiBuilder::new().tags(Some([tag])).components(Some(components)).build()
+    OpenApiBuilder::new().components(Some(components)).build()
 }

@@ -13,8 +13,9 @@ use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder};
 
 use super::problem::Body;
+use super::problem_kind::{self, Kind};
 use super::router::{ApiRouter, Describe, merge};
-use super::{problem_kind, tag};
+use super::tag::Tag;
 
 type Schemas = BTreeMap<String, RefOr<Schema>>;
 
@@ -42,27 +43,45 @@ The key of the gateway through which API keys are requested. Needed only if the 
 pub struct Description {
     origin: String,
     parts: Vec<Describe>,
+    tags: Vec<Tag>,
+    problems: Vec<Kind>,
     /// The configured maximum number of shares per quorum group.
     max_shares: u8,
 }
 
 impl Description {
     pub fn new(origin: &str, max_shares: u8) -> Self {
-        Self { origin: origin.to_owned(), parts: Vec::new(), max_shares }
+        Self {
+            origin: origin.to_owned(),
+            parts: Vec::new(),
+            tags: Vec::new(),
+            problems: problem_kind::ALL.to_vec(),
+            max_shares,
+        }
+    }
+
+    /// Returns the shared problem types and those of the registered routers, by status and code.
+    pub fn problems(&self) -> Vec<Kind> {
+        let mut kinds = self.problems.clone();
+        kinds.sort_by_key(|kind| (kind.status, kind.code));
+        kinds
     }
 
     /// Returns the document without any routes.
-    fn outline(origin: &str) -> OpenApi {
+    fn outline(&self) -> OpenApi {
+        let origin = self.origin.as_str();
         let licence = LicenseBuilder::new().name(LICENCE).identifier(Some(LICENCE)).build();
         let info = InfoBuilder::new()
             .title("Postern")
             .version(env!("CARGO_PKG_VERSION"))
-            .description(Some(format!("{INTRODUCTION}\n\n{}", problem_table())))
+            .description(Some(format!("{INTRODUCTION}\n\n{}", problem_table(&self.problems()))))
             .license(Some(licence));
         let server = ServerBuilder::new().url(origin).description(Some("This portal"));
-        let tags = tag::ALL
-            .iter()
-            .map(|(name, description)| TagBuilder::new().name(*name).description(Some(*description)).build());
+
+        let mut tags = self.tags.clone();
+        tags.sort_by_key(|tag| (tag.position, tag.name));
+        let tags = tags.iter().map(|tag| TagBuilder::new().name(tag.name).description(Some(tag.description)).build());
+
         let components = ComponentsBuilder::new()
             .schema_from::<Body<'_>>()
             .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
@@ -86,21 +105,19 @@ impl Description {
     /// Keeps the router's description for the document, and returns the plain axum router.
     pub fn register<S>(&mut self, routes: ApiRouter<S>) -> Router<S> {
         self.parts.extend(routes.parts);
+        self.tags.extend(routes.tags);
+        self.problems.extend(routes.problems);
         routes.router
     }
 
     /// Returns the complete document. Call it after all routers were added.
     pub fn finish(self) -> OpenApi {
-        let Self { origin, parts, max_shares } = self;
-        let mut document = Self::outline(&origin);
-        document.merge(merge(parts));
+        let mut document = self.outline();
+        document.merge(merge(self.parts));
         if let Some(components) = &mut document.components {
-            limit_shares(&mut components.schemas, max_shares);
+            limit_shares(&mut components.schemas, self.max_shares);
         }
-        // Features that are off have no routes.
-        let used: Vec<String> =
-            document.paths.paths.values_mut().flat_map(operations).filter_map(|it| it.tags.clone()).flatten().collect();
-        document.tags.iter_mut().for_each(|tags| tags.retain(|tag| used.contains(&tag.name)));
+
         let schemas = document.components.as_ref().map(|components| components.schemas.clone()).unwrap_or_default();
         for operation in document.paths.paths.values_mut().flat_map(operations) {
             if let Some(RefOr::T(body)) = &mut operation.request_body {
@@ -127,10 +144,10 @@ fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
     }
 }
 
-/// Returns all problem types as a Markdown table.
-fn problem_table() -> String {
+/// Returns problem types as a Markdown table.
+fn problem_table(kinds: &[Kind]) -> String {
     let mut table = "| `type` | Status | Meaning |\n|---|---|---|\n".to_owned();
-    for kind in problem_kind::ALL {
+    for kind in kinds {
         // Writing to a string cannot fail.
         let _ = writeln!(table, "| `{}` | {} | {} |", kind.urn(), kind.status.as_u16(), kind.meaning);
     }

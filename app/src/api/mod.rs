@@ -12,13 +12,16 @@ pub mod refusals;
 mod router;
 pub mod schemas;
 mod session;
-pub mod tag;
+mod tag;
 
 pub use description::Description;
 pub use input::Json;
 pub use internal_error::{InternalErrorKind, InternalErrorReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
 pub use router::ApiRouter;
+pub use tag::Tag;
+
+pub use crate::{problem_kinds, refusal_sets};
 
 /// Common imports for API handlers.
 pub mod prelude {
@@ -30,7 +33,7 @@ pub mod prelude {
 
     pub(crate) use super::input::{JsonOrText, optional_integer, required_integer};
     pub use super::refusals::*;
-    pub use super::{ApiRouter, Json, Problem, ToProblem, problem_kind, tag};
+    pub use super::{ApiRouter, Json, Problem, Tag, ToProblem, problem_kind};
     pub use crate::routes;
     pub use crate::session::{ActiveSession, Creator};
 

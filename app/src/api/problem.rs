@@ -170,11 +170,9 @@ impl Problem {
         Self { retry_at: Some(RetryAt(at)), ..self }
     }
 
-    /// Returns the same problem with status 401, for clients that expect it for every rejected code.
+    /// Returns the same occurrence as one of another type.
     #[must_use]
-    pub fn as_unauthorized(self) -> Self {
-        let variants_401 = [kind::NOT_A_CODE_401, kind::THROTTLED_401];
-        let kind = variants_401.into_iter().find(|kind| kind.code == self.kind.code).unwrap_or(self.kind);
+    pub fn with_kind(self, kind: &'static Kind) -> Self {
         Self { kind, status: kind.status, ..self }
     }
 

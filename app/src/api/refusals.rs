@@ -13,7 +13,13 @@ use utoipa::openapi::{Content, Ref, RefOr};
 use utoipa::{IntoResponses, ToSchema};
 
 use super::problem::Body;
-use super::problem_kind::{self, Kind};
+use super::problem_kind::{
+    ACCOUNT_REQUIRED, ADDRESS_OF_ACCOUNT, ALREADY_ENROLLED, APPROVED_KEY_NEEDED, BAD_SETTING, BLOCKED, BODY_TIMEOUT,
+    BUSY, CODE_VOID, FIXED_NAME, HOST, INVALID_ASSERTION, INVALID_REGISTRATION, KEY_CLONED, Kind, MALFORMED,
+    MEDIA_TYPE, NO_CODE, NO_SESSION, NOT_A_CODE, NOT_AN_ADDRESS, NOT_ENROLLED, ORIGIN, SECOND_FACTOR_NEEDED, STEP_UP,
+    STORE_UNAVAILABLE, SUSPENDED, THROTTLED, TOO_LARGE, TOO_MANY_CHALLENGES, TOO_MANY_KEYS, TOO_MANY_REQUESTS,
+    TOO_MANY_SENDS, TOO_MANY_SESSIONS, URL_TOO_LONG,
+};
 
 /// A set of problem types.
 pub trait Refusals {
@@ -23,38 +29,27 @@ pub trait Refusals {
 pub struct ErrorResponses<T>(PhantomData<T>);
 
 /// Declares [`Refusals`] sets with the syntax `Name: KIND, KIND;`.
-macro_rules! refusals {
+#[macro_export]
+macro_rules! refusal_sets {
     ($($(#[$doc:meta])* $name:ident: $($kind:ident),*;)*) => {
         $($(#[$doc])*
         pub struct $name;
 
-        impl Refusals for $name {
-            fn kinds() -> Vec<Kind> {
-                vec![$(*problem_kind::$kind),*]
+        impl $crate::api::refusals::Refusals for $name {
+            fn kinds() -> Vec<$crate::api::problem_kind::Kind> {
+                vec![$(*$kind),*]
             }
         })*
     };
 }
 
-refusals! {
+refusal_sets! {
     /// Routes under `/api/` without session, API key or admin authentication.
     ApiRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE;
     /// Routes for monitoring, which accept any `Host`.
     MonitoringRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG;
     /// Routes that need a browser session.
     SessionRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_SESSION;
-    /// Routes for operators. They respond even if the store is unavailable.
-    AdminRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, WRONG_ADMIN_CREDENTIALS, THROTTLED, BUSY, OVERLOADED;
-    /// A route of the admin API that takes a bearer token.
-    TokenRoute: MALFORMED, BAD_SETTING, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, INVALID_TOKEN, FORBIDDEN, TOO_MANY_REFUSALS;
-    /// The route names an account, an invitation, a hardware token, an application or a group.
-    AdminObject: NO_ADMIN_OBJECT, ADMIN_CONFLICT;
-    /// The route reads a file on the work queue.
-    FileImport: OVERLOADED;
-    /// Routes for reverse proxies, which accept any `Host`.
-    GateRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, STORE_UNAVAILABLE, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
-    /// Routes that rate limit wrong app passwords.
-    AppPasswordRateLimit: TOO_MANY_REFUSALS;
     /// State-changing routes, which are subject to the CSRF check.
     StateChange: ORIGIN;
     JsonBody: MEDIA_TYPE;
@@ -63,48 +58,20 @@ refusals! {
     /// Routes with a range-checked field or header.
     BoundedInput: BAD_SETTING;
     FactorCreation: ACCOUNT_REQUIRED, STEP_UP, SUSPENDED;
-    PasskeySignIn: SUSPENDED, ACCOUNT_DISABLED;
     FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED, TOO_MANY_REQUESTS;
     FactorRename: FIXED_NAME;
     EnrolledFactor: NOT_ENROLLED;
     FactorAttempt: THROTTLED, BLOCKED, TOO_MANY_REQUESTS;
-    /// Verification routes for API clients, which throttle but never lock out.
-    ClientAttempt: THROTTLED;
     UniqueFactor: ALREADY_ENROLLED;
     SessionStart: TOO_MANY_SESSIONS;
-    /// Routes restricted to anonymous sessions.
-    VisitorOnly: SIGNED_IN;
     EmailRequest: ACCOUNT_REQUIRED, NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
     EmailCodeAttempt: NO_CODE, CODE_VOID, ADDRESS_OF_ACCOUNT;
     ChallengeRequest: TOO_MANY_CHALLENGES;
     KeyRegistration: INVALID_REGISTRATION, ALREADY_ENROLLED, TOO_MANY_KEYS;
     KeyAssertion: INVALID_ASSERTION, KEY_CLONED;
     KeyCapacity: TOO_MANY_KEYS;
-    /// Routes that authenticate a client by its headers.
-    ClientRoute: MALFORMED, BODY_TIMEOUT, TOO_LARGE, URL_TOO_LONG, HOST, STORE_UNAVAILABLE, NO_CLIENT, TOO_MANY_REFUSALS;
-    ApiKeyRequest: ACCOUNT_REQUIRED, GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
-    ApiKeyActivation: ACCOUNT_DISABLED, GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
-    ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
-    /// Routes that return 401 for a wrong code and, if the client opts in, for malformed or throttled attempts.
-    CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
-    U2fKeyRegistration: U2F_REFUSED, ALREADY_ENROLLED, TOO_MANY_KEYS;
-    U2fKeyAssertion: U2F_REFUSED, U2F_CLONED;
-    VaultRoute: BAD_SETTING;
-    VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
     /// Routes with a raised body size limit.
     LargeBody: BUSY;
-    VaultWrite: ACCOUNT_REQUIRED, TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
-    VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
-    QuorumDeal: ACCOUNT_REQUIRED, NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
-    QuorumRequest: ACCOUNT_REQUIRED, NOT_A_SHARE, BAD_SETTING, SHARE_PARAMETER_MISMATCH, SHARES_REPLACED, TOO_MANY_REQUESTS;
-    NewQuorumDrill: ACCOUNT_REQUIRED, BAD_SETTING, TOO_MANY_REQUESTS;
-    QuorumDrillRoute: NO_DRILL;
-    QuorumDrillChange: TOO_MANY_REQUESTS;
-    SignatureInput: WRONG;
-    QuorumRoute: NO_QUORUM_SESSION, QUORUM_SESSION_ENDED;
-    QuorumJoin: NOT_A_SHARE, OTHER_GROUP, SHARES_REPLACED, DUPLICATE_SHARE, FORGED, TOO_MANY_ENCRYPTED_SHARES, NOT_POSSIBLE, TOO_MANY_REQUESTS;
-    PrivateKeyAuth: WRONG, TOO_MANY_REFUSALS;
-    QuorumResult: INCOMPLETE, FORGED, SHARES_REPLACED, NOT_POSSIBLE, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
 }
 
 /// Implements [`Refusals`] for tuples of all lengths up to the given one.

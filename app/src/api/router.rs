@@ -9,6 +9,9 @@ use utoipa::openapi::{HttpMethod, OpenApi, RefOr, Schema};
 use utoipa_axum::PathItemExt as _;
 use utoipa_axum::router::{OpenApiRouter, UtoipaMethodRouter};
 
+use super::problem_kind::Kind;
+use super::tag::Tag;
+
 /// Builds a part of the OpenAPI document.
 pub(super) type Describe = Box<dyn FnOnce() -> OpenApi + Send>;
 
@@ -28,6 +31,8 @@ macro_rules! routes {
 pub struct ApiRouter<S> {
     pub(super) router: Router<S>,
     pub(super) parts: Vec<Describe>,
+    pub(super) tags: Vec<Tag>,
+    pub(super) problems: Vec<Kind>,
 }
 
 impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
@@ -38,7 +43,18 @@ impl<S: Clone + Send + Sync + 'static> Default for ApiRouter<S> {
 
 impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     pub fn new() -> Self {
-        Self { router: Router::new(), parts: Vec::new() }
+        Self { router: Router::new(), parts: Vec::new(), tags: Vec::new(), problems: Vec::new() }
+    }
+
+    /// Returns an empty router that adds a section to the API reference.
+    pub fn tagged(tag: Tag) -> Self {
+        Self { tags: vec![tag], ..Self::new() }
+    }
+
+    /// Adds a feature's problem types to the API reference.
+    pub fn problems(mut self, kinds: &[Kind]) -> Self {
+        self.problems.extend(kinds);
+        self
     }
 
     /// Adds something other than routes to the description.
@@ -61,6 +77,8 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     /// Adds the routes of another router, such as the result of `routes!`.
     pub fn merge(mut self, other: Self) -> Self {
         self.parts.extend(other.parts);
+        self.tags.extend(other.tags);
+        self.problems.extend(other.problems);
         self.map(|router| router.merge(other.router))
     }
 
@@ -72,7 +90,7 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
     /// Moves all routes below `prefix`.
     pub fn with_prefix(self, prefix: &'static str) -> Self {
         let nest = move || OpenApi::default().nest(prefix, merge(self.parts));
-        Self { router: Router::new().nest(prefix, self.router), parts: vec![Box::new(nest)] }
+        Self { router: Router::new().nest(prefix, self.router), parts: vec![Box::new(nest)], ..self }
     }
 
     pub fn with_state<T>(self, state: S) -> ApiRouter<T> {
@@ -81,7 +99,7 @@ impl<S: Clone + Send + Sync + 'static> ApiRouter<S> {
 
     /// Changes the axum router, for example to add a layer.
     pub fn map<T>(self, change: impl FnOnce(Router<S>) -> Router<T>) -> ApiRouter<T> {
-        ApiRouter { router: change(self.router), parts: self.parts }
+        ApiRouter { router: change(self.router), parts: self.parts, tags: self.tags, problems: self.problems }
     }
 }
 

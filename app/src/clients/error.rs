@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use postern_core::engine::{self, ProductRefusal};
 use postern_core::model::{Refusal, Timestamp};
 
+use super::problems;
 use crate::api::{Problem, ToProblem, problem_kind};
 
 /// Why a client operation was rejected.
@@ -80,15 +81,13 @@ impl ToProblem for ClientRefusal {
     fn to_problem(&self) -> Problem {
         match self {
             Self::Shared(refusal) => refusal.to_problem(),
-            Self::InvalidCredentials | Self::KeyDisabled => Problem::from_error(problem_kind::NO_CLIENT, self),
-            Self::UnknownApiKey => Problem::from_error(problem_kind::NO_API_KEY, self),
-            Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problem_kind::ALREADY_ACTIVATED, self),
-            Self::GatewayRequired => Problem::from_error(problem_kind::GATEWAY, self),
-            Self::TooManyApiKeys => Problem::from_error(problem_kind::TOO_MANY_API_KEYS, self),
-            Self::RotatedElsewhere | Self::RotationUnfinished => {
-                Problem::from_error(problem_kind::ROTATED_ELSEWHERE, self)
-            }
-            Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problem_kind::NOT_THE_OWNER, self),
+            Self::InvalidCredentials | Self::KeyDisabled => Problem::from_error(problems::NO_CLIENT, self),
+            Self::UnknownApiKey => Problem::from_error(problems::NO_API_KEY, self),
+            Self::AlreadyActivated | Self::SecretReplaced => Problem::from_error(problems::ALREADY_ACTIVATED, self),
+            Self::GatewayRequired => Problem::from_error(problems::GATEWAY, self),
+            Self::TooManyApiKeys => Problem::from_error(problems::TOO_MANY_API_KEYS, self),
+            Self::RotatedElsewhere | Self::RotationUnfinished => Problem::from_error(problems::ROTATED_ELSEWHERE, self),
+            Self::AddressHasAccount | Self::AddressNotProved => Problem::from_error(problems::NOT_THE_OWNER, self),
             Self::TooManyRefusals { until } => {
                 Problem::from_error(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until)
             }

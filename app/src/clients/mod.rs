@@ -9,6 +9,7 @@ mod factors;
 mod ownership;
 mod pages;
 mod portable;
+mod problems;
 mod records;
 mod rotation;
 mod secrets;

@@ -13,6 +13,7 @@ use postern_core::rules::gate::{Method, Shortfall, Target};
 
 use super::error::{AppPasswordRefusal, GateRefusal, PassState, UseCaseError};
 use super::page;
+use super::problems::{self, AppPasswordRateLimit, GateRoute};
 use super::service::{Gate, GateRequest, Identity, RefusedUser};
 use super::tokens::{CODE_PATH, COOKIE, nonce_cookie, without_pass};
 use crate::api::header::basic_credentials;
@@ -107,9 +108,16 @@ impl ProxyFamily {
     }
 }
 
+const TAG: Tag = Tag {
+    name: "Gate",
+    description: "Reverse proxies ask these routes whether a request to another application is let through. They answer only proxies \
+         in `trusted_proxies`, under any host name, and take nothing from their own query.",
+    position: 120,
+};
+
 /// Returns the forward auth routes.
 pub fn routes() -> ApiRouter<Arc<ForwardAuth>> {
-    routes!(forward_auth).merge(routes!(auth_request))
+    ApiRouter::tagged(TAG).problems(problems::ALL).merge(routes!(forward_auth)).merge(routes!(auth_request))
 }
 
 /// Authorize a request for Caddy, Traefik or HAProxy
@@ -121,7 +129,7 @@ pub fn routes() -> ApiRouter<Arc<ForwardAuth>> {
     get,
     path = FORWARD_AUTH,
     operation_id = "forwardAuth",
-    tag = tag::GATE,
+    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "Let the request through. `Remote-User`, `Remote-Email`, `Remote-Name`, `Remote-Groups` and `Remote-Level` say who sends it; all are empty if everybody may."),
@@ -140,7 +148,7 @@ async fn forward_auth(auth: State<Arc<ForwardAuth>>, network: Extension<Network>
     get,
     path = AUTH_REQUEST,
     operation_id = "authRequest",
-    tag = tag::GATE,
+    tag = TAG.name,
     security(()),
     responses(
         (status = OK, description = "As `/api/v1/forward-auth`. Status 401 has a `Location` if a browser should be sent there."),
@@ -276,7 +284,7 @@ impl ForwardAuth {
             GateRefusal::SecondFactorNeeded => format!("The account needs a second factor. Add one at {origin}."),
             GateRefusal::SignIn(_) => format!("Open the application in a browser to sign in at {origin}."),
         };
-        let kind = if refusal.is_resolvable() { problem_kind::SIGN_IN_NEEDED } else { problem_kind::GATE_CLOSED };
+        let kind = if refusal.is_resolvable() { problems::SIGN_IN_NEEDED } else { problems::GATE_CLOSED };
         let response = Problem::new(kind, format!("{who}{reason}")).into_response();
         let may_have_password = refusal.pass_state() == PassState::Missing && is_non_browser(headers);
         if may_have_password { with_basic_challenge(response, target) } else { response }
@@ -304,7 +312,7 @@ fn form_page(action: &Target, headers: &HeaderMap) -> Target {
 }
 
 fn forbidden(detail: &str) -> Problem {
-    Problem::new(problem_kind::GATE_CLOSED, detail)
+    Problem::new(problems::GATE_CLOSED, detail)
 }
 
 fn accepts_html(headers: &HeaderMap) -> bool {
@@ -388,7 +396,7 @@ fn deny_app_password(family: ProxyFamily, target: &Target, refusal: AppPasswordR
     let reason = match refusal {
         AppPasswordRefusal::Wrong => {
             let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
-            return with_basic_challenge(Problem::new(problem_kind::APP_PASSWORD, detail).into_response(), target);
+            return with_basic_challenge(Problem::new(problems::APP_PASSWORD, detail).into_response(), target);
         }
         AppPasswordRefusal::TooMany { until } => {
             let detail = "There were too many requests with a wrong app password from this network.";

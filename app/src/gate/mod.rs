@@ -7,6 +7,7 @@ mod app_passwords;
 mod error;
 mod level_prompt;
 mod page;
+mod problems;
 mod service;
 mod tables;
 mod token_service;

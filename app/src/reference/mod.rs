@@ -25,19 +25,26 @@ const OPENAPI: &str = "/api/openapi.json";
 struct Reference {
     json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
     html: OnceLock<String>,
+    problems: Vec<problem_kind::Kind>,
 }
+
+const TAG: Tag =
+    Tag { name: "This reference", description: "The document that this reference is made from.", position: 150 };
 
 /// Returns the API reference routes. Call after registering all other routers with `description`.
 pub fn routes(mut description: Description) -> Router<Site> {
-    let router = description.register(routes!(openapi));
+    let router = description.register(ApiRouter::tagged(TAG).merge(routes!(openapi)));
+    let problems = description.problems();
     let serialize = move || description.finish().to_json().unwrap_or_default().into();
-    let reference = Reference { json: LazyLock::new(Box::new(serialize)), html: OnceLock::new() };
+    let reference = Reference { json: LazyLock::new(Box::new(serialize)), html: OnceLock::new(), problems };
     router.route(API_REFERENCE, get(docs)).layer(Extension(Arc::new(reference)))
 }
 
 async fn docs(State(site): State<Site>, Extension(reference): Extension<Arc<Reference>>) -> Html<String> {
     Html(render_document(&site, API_REFERENCE, t!("api-reference-title"), &["reference.js"], || {
-        let render = || page::reference(&serde_json::from_slice(&reference.json).unwrap_or_default()).to_html();
+        let render = || {
+            page::reference(&serde_json::from_slice(&reference.json).unwrap_or_default(), &reference.problems).to_html()
+        };
         let html = reference.html.get_or_init(render).clone();
         view! {
             <SingleColumn class="api-reference">
@@ -56,7 +63,7 @@ async fn docs(State(site): State<Site>, Extension(reference): Extension<Arc<Refe
     get,
     path = OPENAPI,
     operation_id = "showDescription",
-    tag = tag::REFERENCE,
+    tag = TAG.name,
     security(()),
     responses((status = OK, description = "An OpenAPI document.", body = Object), ErrorResponses<(ApiRoute,)>),
 )]

@@ -6,14 +6,14 @@ use serde_json::Value;
 
 use super::curl;
 use super::schema::{Document, Member, entries, list, requires_authentication, text};
-use crate::api::problem_kind::{self, Kind};
+use crate::api::problem_kind::Kind;
 use crate::ui::components::{Disclosure, escape_textarea};
 
 /// JSON pointers into a request body or a response.
 const JSON_SCHEMA: &str = "/content/application~1json/schema";
 const PROBLEM_TYPES: &str = "/content/application~1problem+json/schema/allOf/1/properties/type/enum";
 
-pub fn reference(document: &Value) -> AnyView {
+pub fn reference(document: &Value, problems: &[Kind]) -> AnyView {
     let link = |tag: &Value| view! { <li><a href=format!("#{}", anchor(tag))>{text(&tag["name"])}</a></li> };
     let links = list(&document["tags"]).map(link).collect_view();
     // The description ends with a table of problems, which the page shows separately.
@@ -26,7 +26,7 @@ pub fn reference(document: &Value) -> AnyView {
         {list(&document["tags"]).map(|tag| section(Document(document), tag)).collect_view()}
         <section class="section" aria-labelledby="errors">
             <h2 id="errors">"Errors"</h2>
-            <dl class="members">{problem_kind::ALL.iter().map(problem).collect_view()}</dl>
+            <dl class="members">{problems.iter().map(problem).collect_view()}</dl>
         </section>
     }
     .into_any()

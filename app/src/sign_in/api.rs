@@ -3,9 +3,10 @@
 use http::request::Parts;
 use postern_core::factor::security_key::AuthenticationResponse;
 
+use super::problems::{self, PasskeySignIn, VisitorOnly};
 use crate::api::prelude::*;
 use crate::factors::webauthn::SecurityKeys;
-use crate::factors::webauthn::api::Verified;
+use crate::factors::webauthn::api::{TAG, Verified};
 use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
 use crate::session::StartSession;
 use crate::ui::Routes;
@@ -15,7 +16,7 @@ pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
 
 pub fn routes(keys: SecurityKeys) -> Routes {
     Routes::new()
-        .api(routes!(begin, finish).with_state(keys.clone()))
+        .api(routes!(begin, finish).problems(problems::ALL).with_state(keys.clone()))
         .route(KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
 }
 
@@ -28,7 +29,7 @@ async fn key_options(
 }
 
 fn already_signed_in() -> Problem {
-    Problem::new(problem_kind::SIGNED_IN, "This session is signed in. End it first.")
+    Problem::new(problems::SIGNED_IN, "This session is signed in. End it first.")
 }
 
 /// Start to sign in with a passkey
@@ -39,7 +40,7 @@ fn already_signed_in() -> Problem {
     post,
     path = "/api/v1/passkeys/authentication",
     operation_id = "beginPasskeySignIn",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security((), ("session" = [])),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions,
@@ -63,7 +64,7 @@ async fn begin(State(keys): State<SecurityKeys>, request: Parts) -> ApiResult<im
     put,
     path = "/api/v1/passkeys/authentication",
     operation_id = "finishPasskeySignIn",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
     responses(

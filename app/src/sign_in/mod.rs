@@ -13,6 +13,7 @@ mod challenge;
 mod enter_code;
 mod help;
 mod page;
+mod problems;
 mod recovery_link;
 #[cfg(test)]
 mod samples;

@@ -7,11 +7,24 @@ use postern_core::model::Network;
 
 use super::entry::{self, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
 use super::error::{Result, VaultRefusal};
+use super::problems::{self, VaultRead, VaultReplace, VaultRoute, VaultWrite};
 use super::service::Vaults;
 use crate::api::prelude::*;
 
+const TAG: Tag = Tag {
+    name: "Vault",
+    description: "Storage for vaults that are encrypted by their owners. The server sees only names and encrypted entries. The user \
+         hash is the only credential: anyone who has it can read and change the vault. To use the `open2fa` program (1.4.6), \
+         set `OPEN2FA_API_URL=<origin>/api/v1/vault`.",
+    position: 100,
+};
+
 pub fn routes() -> ApiRouter<Vaults> {
-    routes!(status).merge(routes!(status_with_slash)).merge(routes!(list, add, replace, remove))
+    ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(status))
+        .merge(routes!(status_with_slash))
+        .merge(routes!(list, add, replace, remove))
 }
 
 #[derive(IntoParams)]
@@ -55,7 +68,7 @@ struct Status {
     get,
     path = "/api/v1/vault",
     operation_id = "vaultStatus",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
@@ -70,7 +83,7 @@ async fn status() -> Json<Status> {
     get,
     path = "/api/v1/vault/",
     operation_id = "vaultStatusBelow",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
@@ -93,7 +106,7 @@ struct EntryList {
     get,
     path = "/api/v1/vault/totps",
     operation_id = "listVault",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     responses((status = OK, description = "The entries.", body = EntryList), ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>),
@@ -131,7 +144,7 @@ struct Added {
     post,
     path = "/api/v1/vault/totps",
     operation_id = "addToVault",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. At most 4.5 MiB."),
@@ -163,7 +176,7 @@ async fn add(
     put,
     path = "/api/v1/vault/totps",
     operation_id = "replaceInVault",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = Replacement, description = "The old and the new entry."),
@@ -195,7 +208,7 @@ struct Removed {
     delete,
     path = "/api/v1/vault/totps",
     operation_id = "removeFromVault",
-    tag = tag::VAULT,
+    tag = TAG.name,
     security(()),
     params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. Names are ignored. At most 4.5 MiB."),
@@ -300,19 +313,13 @@ impl ToProblem for VaultRefusal {
                 Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or invalid: {text}."))
             }
             Self::AccountRequired => problem_kind::ACCOUNT_REQUIRED.into(),
-            Self::NoVault => Problem::from_error(problem_kind::NO_VAULT, self),
-            Self::EntryGone => Problem::from_error(problem_kind::ENTRY_GONE, self),
-            Self::TooManyEntries => Problem::from_error(problem_kind::TOO_MANY_ENTRIES, self),
-            Self::VaultsFull => Problem::from_error(problem_kind::VAULTS_FULL, self),
-            Self::TooManyNewVaults { until } => {
-                Problem::from_error(problem_kind::TOO_MANY_VAULTS, self).retry_at(*until)
-            }
-            Self::GrowthLimitExceeded { until } => {
-                Problem::from_error(problem_kind::VAULT_GROWTH, self).retry_at(*until)
-            }
-            Self::TooManyUnknown { until } => {
-                Problem::from_error(problem_kind::TOO_MANY_UNKNOWN, self).retry_at(*until)
-            }
+            Self::NoVault => Problem::from_error(problems::NO_VAULT, self),
+            Self::EntryGone => Problem::from_error(problems::ENTRY_GONE, self),
+            Self::TooManyEntries => Problem::from_error(problems::TOO_MANY_ENTRIES, self),
+            Self::VaultsFull => Problem::from_error(problems::VAULTS_FULL, self),
+            Self::TooManyNewVaults { until } => Problem::from_error(problems::TOO_MANY_VAULTS, self).retry_at(*until),
+            Self::GrowthLimitExceeded { until } => Problem::from_error(problems::VAULT_GROWTH, self).retry_at(*until),
+            Self::TooManyUnknown { until } => Problem::from_error(problems::TOO_MANY_UNKNOWN, self).retry_at(*until),
         }
     }
 }

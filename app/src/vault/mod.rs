@@ -14,6 +14,7 @@ mod error;
 mod maintenance;
 mod offline;
 mod page;
+mod problems;
 mod quota;
 mod records;
 mod service;

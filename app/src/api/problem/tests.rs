@@ -70,8 +70,5 @@ fn locked_factor_returns_403_with_unlock_hint_and_no_retry_after() {
 
 #[test]
 fn error_message_is_formatted_as_sentence() {
-    assert_eq!(
-        Problem::from_error(kind::QUORUM_SESSION_ENDED, &"this session is over").detail,
-        "This session is over."
-    );
+    assert_eq!(Problem::from_error(kind::NO_SESSION, &"this session is over").detail, "This session is over.");
 }

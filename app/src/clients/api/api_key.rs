@@ -11,12 +11,24 @@ use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 use super::shared::{API_KEY, API_SECRET};
 use crate::api::header::text;
 use crate::api::prelude::*;
+use crate::clients::problems::{self, ApiKeyActivation, ApiKeyRequest, ApiKeyRotation, ClientRoute};
 use crate::clients::records::Caller;
 use crate::clients::rotation::Rotation;
 use crate::clients::service::{ApiCredentials, Clients};
 
+const TAG: Tag = Tag {
+    name: "API keys",
+    description: "A client is a service that uses this portal to verify the second factors of its own users. It sends its API key and \
+         API secret with every request, in `x-mfa-apikey` and `x-mfa-apisecret`. It needs no session and no cookie. A wrong \
+         key, a wrong secret and a key that is not activated all get the same 401 response. Failed requests are limited by \
+         key and network; valid credentials are always accepted.",
+    position: 60,
+};
+
 pub fn routes() -> ApiRouter<Clients> {
-    routes!(request_key)
+    ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(request_key))
         .merge(routes!(activate))
         .merge(routes!(rotate))
         .merge(routes!(status))
@@ -66,7 +78,7 @@ struct MadeApiKey {
     post,
     path = "/api-key",
     operation_id = "askApiKey",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security((), ("gateway" = [])),
     request_body(content = AskApiKey, description = "The address for the key."),
     responses(
@@ -146,7 +158,7 @@ struct AboutApiKey {
     post,
     path = "/api-key/activate",
     operation_id = "activateApiKey",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security((), ("gateway" = [])),
     request_body(content = ActivateApiKey, description = "The API key, and the address that it was sent to."),
     responses(
@@ -243,7 +255,7 @@ enum RotationCounts {
     post,
     path = "/api-key/rotate",
     operation_id = "rotateApiKey",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security(()),
     request_body(content = RotateApiKey, description = "The old and the new API key with their secrets."),
     responses(
@@ -288,7 +300,7 @@ async fn rotate(
     get,
     path = "/status",
     operation_id = "clientStatus",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security(()),
     responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<MonitoringRoute>),
 )]
@@ -342,7 +354,7 @@ fn throttled_status_schema() -> Object {
     get,
     path = "/options",
     operation_id = "clientOptions",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The options.", body = Options), ErrorResponses<ClientRoute>),
 )]
@@ -357,7 +369,7 @@ async fn options(caller: Caller) -> Json<Options> {
     put,
     path = "/options",
     operation_id = "changeClientOptions",
-    tag = tag::API_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = ChangeOptions, description = "The options to change."),
     responses(

@@ -6,12 +6,20 @@ use postern_core::factor::totp::Setting;
 use super::shared::{VALID, Valid, user_id};
 use crate::api::prelude::*;
 use crate::clients::factors::TotpEnrolment;
+use crate::clients::problems::{self, ClientAttempt, ClientRoute, CodeVerdict};
 use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 use crate::factors::oath::api::{Algorithm, code, reject_secret};
 
+const TAG: Tag = Tag {
+    name: "TOTP for services",
+    description: "Time-based one-time codes (RFC 6238) for the users of a client. The client stores the uuid of each user. The data is \
+         encrypted with the API secret of the client.",
+    position: 70,
+};
+
 pub fn routes() -> ApiRouter<Clients> {
-    let router = routes!(begin).merge(routes!(remove));
+    let router = ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(remove));
     router.merge(routes!(validate)).merge(routes!(waiting)).merge(routes!(unblock))
 }
 
@@ -77,7 +85,7 @@ struct ClientTotp {
     post,
     path = "/totp",
     operation_id = "beginClientTotp",
-    tag = tag::CLIENT_TOTP,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginClientTotp, description = "The settings. All members are optional. A `secret` is rejected."),
     responses(
@@ -120,7 +128,7 @@ struct Code {
     post,
     path = "/totp/{uuid}/validate",
     operation_id = "validateClientTotp",
-    tag = tag::CLIENT_TOTP,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -132,10 +140,9 @@ struct Code {
 )]
 async fn validate(caller: Caller, Path(uuid): Path<String>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
     let verified = async { caller.verify_totp(&user_id(&uuid)?, &code(&body.code)?).await };
-    verified
-        .await
-        .map_err(Problem::from)
-        .map_err(|problem| if caller.client.options.refuses_with_401 { problem.as_unauthorized() } else { problem })?;
+    verified.await.map_err(Problem::from).map_err(|problem| {
+        if caller.client.options.refuses_with_401 { problems::as_unauthorized(problem) } else { problem }
+    })?;
     Ok(Json(VALID))
 }
 
@@ -168,7 +175,7 @@ struct ClientWait {
     get,
     path = "/totp/waiting",
     operation_id = "waitingClientTotps",
-    tag = tag::CLIENT_TOTP,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
 )]
@@ -188,7 +195,7 @@ async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
     post,
     path = "/totp/{uuid}/unblock",
     operation_id = "unblockClientTotp",
-    tag = tag::CLIENT_TOTP,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -206,7 +213,7 @@ async fn unblock(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCo
     delete,
     path = "/totp/{uuid}",
     operation_id = "removeClientTotp",
-    tag = tag::CLIENT_TOTP,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),

@@ -7,11 +7,19 @@ use postern_core::model::{KeyResponseError, Refusal};
 use super::shared::{VALID, Valid, user_id};
 use crate::api::prelude::*;
 use crate::clients::error::{ClientRefusal, UseCaseError};
+use crate::clients::problems::{self, ClientAttempt, ClientRoute, U2fKeyAssertion, U2fKeyRegistration};
 use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 
+const TAG: Tag = Tag {
+    name: "U2F for services",
+    description: "FIDO U2F 1.2 for clients that still use it. Keys that are registered here can also be used for WebAuthn logins, with \
+         the same user uuid.",
+    position: 90,
+};
+
 pub fn routes() -> ApiRouter<Clients> {
-    routes!(begin).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth))
+    ApiRouter::tagged(TAG).merge(routes!(begin)).merge(routes!(finish, remove)).merge(routes!(begin_auth, finish_auth))
 }
 
 /// The U2F AppID of a new key.
@@ -57,7 +65,7 @@ struct RegisterRequest {
     post,
     path = "/u2f",
     operation_id = "beginU2f",
-    tag = tag::U2F,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginU2f, description = "The application of the key."),
     responses(
@@ -91,7 +99,7 @@ struct SignResult<T> {
     put,
     path = "/u2f/{uuid}",
     operation_id = "finishU2f",
-    tag = tag::U2F,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -133,7 +141,7 @@ struct SignRequest {
     post,
     path = "/u2f/{uuid}/auth",
     operation_id = "beginU2fSigning",
-    tag = tag::U2F,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -163,7 +171,7 @@ async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<
     put,
     path = "/u2f/{uuid}/auth",
     operation_id = "finishU2fSigning",
-    tag = tag::U2F,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -189,7 +197,7 @@ async fn finish_auth(
     delete,
     path = "/u2f/{uuid}",
     operation_id = "removeU2f",
-    tag = tag::U2F,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
@@ -205,9 +213,9 @@ fn u2f_problem(error: UseCaseError) -> Problem {
     let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
     let kind = match refusal {
         Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyResponseError::Malformed => {
-            problem_kind::U2F_REFUSED
+            problems::U2F_REFUSED
         }
-        Refusal::Cloned { .. } => problem_kind::U2F_CLONED,
+        Refusal::Cloned { .. } => problems::U2F_CLONED,
         _ => return error.into(),
     };
     Problem::new(kind, error.to_problem().detail)

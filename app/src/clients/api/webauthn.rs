@@ -13,12 +13,24 @@ use super::webauthn_params::{
 };
 use crate::api::prelude::*;
 use crate::clients::factors::{CredentialId, RegisteredKey};
+use crate::clients::problems::{ClientAttempt, ClientRoute};
 use crate::clients::records::Caller;
 use crate::clients::service::Clients;
 use crate::factors::webauthn::schemas::{PublicKeyCredentialCreationOptionsJSON, RequestOptions};
 
+const TAG: Tag = Tag {
+    name: "WebAuthn for services",
+    description: "Security keys and passkeys (WebAuthn Level 3) for the users of a client, for any relying party. The client requests \
+         options here, passes them to the browser on its own page, and sends back the response of the browser.\n\n\
+         Name the relying party and the user in the JSON body. Clients of serverless-mfa-api can use `x-mfa-` headers instead, \
+         encoded as UTF-8. A request with any of these headers must have `RPDisplayName`, `RPID`, `RPOrigin`, `Username`, \
+         `UserDisplayName` and, except to begin a registration, `UserUUID`. No parameter is then read from its body.",
+    position: 80,
+};
+
 pub fn routes() -> ApiRouter<Clients> {
-    routes!(begin_registration, finish_registration)
+    ApiRouter::tagged(TAG)
+        .merge(routes!(begin_registration, finish_registration))
         .merge(routes!(begin_login, finish_login))
         .merge(routes!(list_credentials))
         .merge(routes!(remove_user))
@@ -41,7 +53,7 @@ struct WithUuid<O> {
     post,
     path = "/webauthn/register",
     operation_id = "beginClientRegistration",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
     request_body(content = ClientRegistrationParams, description = "The relying party and the user. Ignored if they are sent as headers."),
@@ -73,7 +85,7 @@ struct ClientKey {
     put,
     path = "/webauthn/register",
     operation_id = "finishClientRegistration",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientRegistrationResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
@@ -98,7 +110,7 @@ async fn finish_registration(
     post,
     path = "/webauthn/login",
     operation_id = "beginClientLogin",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader, UserVerificationHeader),
     request_body(content = ClientLoginParams, description = "The relying party and the user. Ignored if they are sent as headers."),
@@ -134,7 +146,7 @@ struct ClientKeyPassed {
     put,
     path = "/webauthn/login",
     operation_id = "finishClientLogin",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(CeremonyHeaders, CeremonyUserHeader),
     request_body(content = ClientLoginResponse, description = "The response of the browser, with its context. If the context is sent as headers, the body is the value of `credential` alone, as JSON or plain text."),
@@ -209,7 +221,7 @@ impl From<RegisteredKey> for ClientCredential {
     get,
     path = "/webauthn/credentials",
     operation_id = "listClientKeys",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(UserHeader),
     responses(
@@ -229,7 +241,7 @@ async fn list_credentials(caller: Caller, headers: HeaderMap) -> ApiResult<Json<
     delete,
     path = "/webauthn/user",
     operation_id = "removeClientUser",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(AnyUserHeader),
     responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
@@ -248,7 +260,7 @@ async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode
     delete,
     path = "/webauthn/credential/{key_handle_hash}",
     operation_id = "removeClientKey",
-    tag = tag::CLIENT_KEYS,
+    tag = TAG.name,
     security(("apiKey" = [], "apiSecret" = [])),
     params(
         UserHeader,

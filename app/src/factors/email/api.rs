@@ -8,8 +8,10 @@ use crate::email::CodeForm;
 use crate::factors::oath::api::{Otp, Status, is_correct};
 use postern_core::engine::UseCaseError;
 
+const TAG: Tag = Tag { name: "Email code", description: "Verify an email address with a one-time code.", position: 20 };
+
 pub(super) fn routes() -> ApiRouter<EmailCodes> {
-    routes!(send).merge(routes!(verify))
+    ApiRouter::tagged(TAG).merge(routes!(send)).merge(routes!(verify))
 }
 
 /// The email address to verify.
@@ -42,7 +44,7 @@ struct OtpSent {
     post,
     path = "/api/v1/otp",
     operation_id = "sendEmailCode",
-    tag = tag::EMAIL_CODE,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = SendOtp, description = "The email address."),
     responses(
@@ -73,7 +75,7 @@ async fn send(
     post,
     path = "/api/v1/otp/verify",
     operation_id = "verifyEmailCode",
-    tag = tag::EMAIL_CODE,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code from the email."),
     responses(

@@ -9,8 +9,10 @@ use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, is_corr
 use crate::users::Passed;
 use postern_core::engine::Result;
 
+const TAG: Tag = Tag { name: "Hardware token", description: "Counter-based one-time codes (RFC 4226).", position: 40 };
+
 pub fn routes() -> ApiRouter<HotpService> {
-    routes!(begin, remove).merge(routes!(verify)).merge(routes!(resync))
+    ApiRouter::tagged(TAG).merge(routes!(begin, remove)).merge(routes!(verify)).merge(routes!(resync))
 }
 
 /// HOTP parameters (RFC 4226). Some authenticator apps ignore everything but the counter.
@@ -61,7 +63,7 @@ struct HotpEnrolmentResponse {
     post,
     path = "/api/v1/hotp",
     operation_id = "beginHotp",
-    tag = tag::HOTP,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginHotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
@@ -93,7 +95,7 @@ async fn begin(
     post,
     path = "/api/v1/hotp/verify",
     operation_id = "verifyHotp",
-    tag = tag::HOTP,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code that the token shows."),
     responses(
@@ -129,7 +131,7 @@ struct TwoOtps {
     post,
     path = "/api/v1/hotp/resync",
     operation_id = "resyncHotp",
-    tag = tag::HOTP,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = TwoOtps, description = "Two consecutive codes."),
     responses(
@@ -173,7 +175,7 @@ async fn respond(verified: Result<Passed>, service: &HotpService, context: &Sess
     delete,
     path = "/api/v1/hotp",
     operation_id = "removeHotp",
-    tag = tag::HOTP,
+    tag = TAG.name,
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]

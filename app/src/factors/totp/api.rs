@@ -6,8 +6,10 @@ use super::service::TotpService;
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, is_correct, reject_secret};
 
+const TAG: Tag = Tag { name: "Authenticator app", description: "Time-based one-time codes (RFC 6238).", position: 30 };
+
 pub fn routes() -> ApiRouter<TotpService> {
-    routes!(begin, remove).merge(routes!(verify))
+    ApiRouter::tagged(TAG).merge(routes!(begin, remove)).merge(routes!(verify))
 }
 
 /// TOTP parameters (RFC 6238). Some authenticator apps ignore them and use the defaults.
@@ -50,7 +52,7 @@ struct BeginTotp {
     post,
     path = "/api/v1/totp",
     operation_id = "beginTotp",
-    tag = tag::TOTP,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginTotp, description = "All members are optional, and so is the body. A `secret` is rejected."),
     responses(
@@ -78,7 +80,7 @@ async fn begin(
     post,
     path = "/api/v1/totp/verify",
     operation_id = "verifyTotp",
-    tag = tag::TOTP,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = Otp, description = "The code that the app shows."),
     responses(
@@ -103,7 +105,7 @@ async fn verify(
     delete,
     path = "/api/v1/totp",
     operation_id = "removeTotp",
-    tag = tag::TOTP,
+    tag = TAG.name,
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]

@@ -7,8 +7,15 @@ use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationRe
 use super::service::{KeyAdded, SecurityKeys, parse_id};
 use crate::api::prelude::*;
 
+pub const TAG: Tag = Tag {
+    name: "Security keys",
+    description: "Security keys and passkeys for this portal (WebAuthn Level 3).",
+    position: 50,
+};
+
 pub(super) fn routes(vault: Availability) -> ApiRouter<SecurityKeys> {
-    let routes = routes!(begin_registration, finish_registration)
+    let routes = ApiRouter::tagged(TAG)
+        .merge(routes!(begin_registration, finish_registration))
         .merge(routes!(begin_authentication, finish_authentication))
         .merge(routes!(rename, remove));
     if vault == Availability::Off { routes } else { routes.merge(routes!(list_vault_keys, store_vault_id)) }
@@ -32,7 +39,7 @@ struct BeginRegistration {
     post,
     path = "/api/v1/security-keys/registration",
     operation_id = "beginKeyRegistration",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = BeginRegistration, description = "All members are optional, and so is the body."),
     responses(
@@ -68,7 +75,7 @@ struct KeySummary {
     put,
     path = "/api/v1/security-keys/registration",
     operation_id = "finishKeyRegistration",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
     responses(
@@ -93,7 +100,7 @@ async fn finish_registration(
     post,
     path = "/api/v1/security-keys/authentication",
     operation_id = "beginKeyAuthentication",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
@@ -127,7 +134,7 @@ pub struct Verified {
     put,
     path = "/api/v1/security-keys/authentication",
     operation_id = "finishKeyAuthentication",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
     responses(
@@ -162,7 +169,7 @@ struct Rename {
     patch,
     path = "/api/v1/security-keys/{id}",
     operation_id = "renameKey",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(content = Rename, description = "The new name."),
@@ -189,7 +196,7 @@ async fn rename(
     delete,
     path = "/api/v1/security-keys/{id}",
     operation_id = "removeKey",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
@@ -229,7 +236,7 @@ struct VaultKey {
     get,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "listVaultKeys",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
 )]
@@ -271,7 +278,7 @@ struct StoreVaultId {
     put,
     path = "/api/v1/security-keys/vault-ids",
     operation_id = "storeVaultId",
-    tag = tag::SECURITY_KEYS,
+    tag = TAG.name,
     security(("session" = [])),
     request_body(content = StoreVaultId, description = "A key of the account, and the encrypted ID."),
     responses(

@@ -3,19 +3,34 @@
 //! `features.quorum`. Bodies are JSON or forms.
 
 mod body;
+mod problems;
 
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
 
 use self::body::JsonOrForm;
+use self::problems::{
+    NewQuorumDrill, PrivateKeyAuth, QuorumDeal, QuorumDrillChange, QuorumDrillRoute, QuorumJoin, QuorumRequest,
+    QuorumResult, QuorumRoute, SignatureInput,
+};
 use super::deal::{Deal, ShareSet};
 use super::drill::{Drill, DrillCustodian};
 use super::error::QuorumRefusal;
 use super::service::{Code, Quorum, SessionRequest, ShareStatus, SubmittedShare};
 use crate::api::prelude::*;
 
+const TAG: Tag = Tag {
+    name: "Quorum",
+    description: "Split a TOTP secret among several custodians, so that only a group of them can create codes. The secret is not \
+         stored. Request bodies are JSON or forms. Requests need no session and no cookie: a share or the private key of a \
+         quorum session authorizes them.",
+    position: 110,
+};
+
 pub(super) fn routes() -> ApiRouter<Quorum> {
-    let routes = routes!(deal)
+    let routes = ApiRouter::tagged(TAG)
+        .problems(problems::ALL)
+        .merge(routes!(deal))
         .merge(routes!(create_drill))
         .merge(routes!(get_drill))
         .merge(routes!(restart_drill))
@@ -90,7 +105,7 @@ struct QuorumShare(Secret<String>);
     post,
     path = "/shares",
     operation_id = "dealShares",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     request_body(
         content((DealShares = "application/json"), (DealShares = "application/x-www-form-urlencoded")),
@@ -203,7 +218,7 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
     post,
     path = "/drills",
     operation_id = "createDrill",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     request_body(
         content((CreateDrill = "application/json"), (CreateDrill = "application/x-www-form-urlencoded")),
@@ -230,7 +245,7 @@ async fn create_drill(
     get,
     path = "/drills/{id}",
     operation_id = "showDrill",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = OK, description = "The drill.", body = QuorumDrill), ErrorResponses<(ApiRoute, QuorumDrillRoute)>),
@@ -247,7 +262,7 @@ async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiR
     post,
     path = "/drills/{id}/restart",
     operation_id = "restartDrill",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses(
@@ -283,7 +298,7 @@ struct AnswerDrill {
     post,
     path = "/drills/{id}/answers",
     operation_id = "answerDrill",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -364,7 +379,7 @@ pub struct QuorumSession {
     post,
     path = "/sessions",
     operation_id = "askTogether",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     request_body(
         content((AskTogether = "application/json"), (AskTogether = "application/x-www-form-urlencoded")),
@@ -422,7 +437,7 @@ pub struct QuorumProgress {
     get,
     path = "/sessions/{id}",
     operation_id = "showTogether",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     responses((status = OK, description = "The state.", body = QuorumProgress), ErrorResponses<(ApiRoute, QuorumRoute)>),
@@ -478,7 +493,7 @@ enum ShareBody {
     post,
     path = "/sessions/{id}/shares",
     operation_id = "bringShare",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -536,7 +551,7 @@ pub struct QuorumCode {
     post,
     path = "/sessions/{id}/totp",
     operation_id = "makeQuorumCode",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -565,7 +580,7 @@ async fn create_code(
     delete,
     path = "/sessions/{id}",
     operation_id = "endTogether",
-    tag = tag::QUORUM,
+    tag = TAG.name,
     security(()),
     params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(
@@ -595,12 +610,12 @@ fn session_id(id: &str) -> Result<QuorumId, QuorumRefusal> {
 impl ToProblem for QuorumRefusal {
     fn to_problem(&self) -> Problem {
         let kind = match self {
-            Self::InvalidSecret(_) => problem_kind::NOT_A_SECRET,
+            Self::InvalidSecret(_) => problems::NOT_A_SECRET,
             Self::InvalidRecipient(_)
             | Self::UnsupportedAgeKey(_)
             | Self::DuplicateRecipient(_)
             | Self::PgpKey
-            | Self::RecipientCount => problem_kind::NOT_A_RECIPIENT,
+            | Self::RecipientCount => problems::NOT_A_RECIPIENT,
             Self::InvalidNumbers
             | Self::TooManyShares { .. }
             | Self::InvalidDuration
@@ -608,19 +623,19 @@ impl ToProblem for QuorumRefusal {
             | Self::InvalidPrefix
             | Self::InvalidCustodian(_)
             | Self::InvalidNote => problem_kind::BAD_SETTING,
-            Self::InvalidShare(_) | Self::NotEncrypted => problem_kind::NOT_A_SHARE,
-            Self::ParameterMismatch { .. } => problem_kind::SHARE_PARAMETER_MISMATCH,
-            Self::NoSession => problem_kind::NO_QUORUM_SESSION,
-            Self::SessionEnded => problem_kind::QUORUM_SESSION_ENDED,
-            Self::OtherGroup => problem_kind::OTHER_GROUP,
-            Self::Retired => problem_kind::SHARES_REPLACED,
+            Self::InvalidShare(_) | Self::NotEncrypted => problems::NOT_A_SHARE,
+            Self::ParameterMismatch { .. } => problems::SHARE_PARAMETER_MISMATCH,
+            Self::NoSession => problems::NO_QUORUM_SESSION,
+            Self::SessionEnded => problems::QUORUM_SESSION_ENDED,
+            Self::OtherGroup => problems::OTHER_GROUP,
+            Self::Retired => problems::SHARES_REPLACED,
             Self::ReplacesShares => problem_kind::NOT_POSSIBLE,
-            Self::DuplicateShare(_) => problem_kind::DUPLICATE_SHARE,
-            Self::TooManyWaiting | Self::TooManyWaitingFromNetwork => problem_kind::TOO_MANY_ENCRYPTED_SHARES,
-            Self::NoDrill => problem_kind::NO_DRILL,
+            Self::DuplicateShare(_) => problems::DUPLICATE_SHARE,
+            Self::TooManyWaiting | Self::TooManyWaitingFromNetwork => problems::TOO_MANY_ENCRYPTED_SHARES,
+            Self::NoDrill => problems::NO_DRILL,
             Self::WrongPrivateKey | Self::WrongSignature => problem_kind::WRONG,
-            Self::Incomplete { .. } => problem_kind::INCOMPLETE,
-            Self::Forged | Self::ForgedShare(_) => problem_kind::FORGED,
+            Self::Incomplete { .. } => problems::INCOMPLETE,
+            Self::Forged | Self::ForgedShare(_) => problems::FORGED,
             Self::TooManyRequests { until } => {
                 return Problem::from_error(problem_kind::TOO_MANY_REQUESTS, self).retry_at(*until);
             }

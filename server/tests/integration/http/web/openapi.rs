@@ -171,6 +171,27 @@ fn collect_refs(description: &OpenApi, value: &Value, referenced: &mut BTreeSet<
 }
 
 #[tokio::test]
+async fn problem_types_of_all_features_are_well_formed_and_unique_per_status() {
+    let page = new_portal().await.browser().await.get("/api/docs").await;
+    let ids = page.attributes("#errors + dl > div", "id");
+    assert!(ids.iter().any(|id| id == "no-vault-404"), "{ids:?}");
+
+    let mut seen = BTreeSet::new();
+    for id in &ids {
+        let (code, status) = id.rsplit_once('-').expect("a code and a status");
+        assert!(code.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{id}");
+        assert!(status.starts_with(['4', '5']), "{id}");
+        assert!(seen.insert(id), "{id} is declared twice");
+    }
+    for heading in page.texts("#errors + dl dt") {
+        assert!(!heading.ends_with('.'), "{heading}");
+    }
+    for meaning in page.texts("#errors + dl dd") {
+        assert!(meaning.ends_with('.'), "{meaning}");
+    }
+}
+
+#[tokio::test]
 async fn api_docs_page_lists_every_operation_without_broken_anchors() {
     let portal = new_portal().await;
     let description = description().await;
