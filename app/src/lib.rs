@@ -5,7 +5,6 @@
 //!
 //! | shared module | contents |
 //! |---|---|
-//! | `sort` | stable sorting that adds little to the binary |
 //! | [`i18n`] | the current language, and the texts in `app/i18n` |
 //! | [`branding`] | the operator's logo and accent colour |
 //! | [`mod@settings`] | the settings, each declared once with its default, help text and parser |
@@ -78,7 +77,6 @@ pub mod session;
 pub mod settings;
 pub mod setup;
 pub mod sign_in;
-mod sort;
 pub mod ui;
 pub mod upkeep;
 pub mod users;

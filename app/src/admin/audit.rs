@@ -22,7 +22,6 @@ use crate::audit::{
     Action, ApplicationFilter, AuditEvent, AuditFilter, AuditRecord, AuditedApplication, TextSearch, Verification,
 };
 use crate::import::non_blank;
-use crate::sort::CompactSort as _;
 use crate::users::records::PersonRow;
 use postern_core::engine::Paged;
 
@@ -196,7 +195,7 @@ impl AdminService {
             self.people.for_each(|id, _| relevant.extend([id])).await?;
         }
         let mut people = self.name_people(relevant).await?;
-        people.compact_sort_by_cached_key(|person| (person.name().to_lowercase(), person.user_name.clone()));
+        people.sort_by_cached_key(|person| (person.name().to_lowercase(), person.user_name.clone()));
         let catalog = self.registry.current().await?;
         let applications =
             catalog.applications().map(|it| NamedApplication { id: it.id.clone(), name: it.name.clone() });

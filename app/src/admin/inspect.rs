@@ -15,7 +15,6 @@ use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
 use crate::directory::LinkView;
 use crate::hardware_tokens::HardwareTokens;
 use crate::import::non_blank;
-use crate::sort::CompactSort as _;
 use crate::users::records::{EmailRecord, PeopleCursor};
 use crate::users::{AccountFilter, AccountSort, AccountStatus, FoundAccount, PeoplePage, address_of};
 use postern_core::assurance;
@@ -270,7 +269,7 @@ fn locked_applications(user: &User, catalog: &Catalog) -> Vec<String> {
 fn sessions(user: &User, timeouts: SessionTimeouts, now: Timestamp) -> Vec<&SessionOrigin> {
     let origins = user.sessions.iter().filter_map(|session| session.origin.as_ref());
     let mut listed: Vec<_> = origins.filter(|origin| timeouts.is_live(origin, now)).collect();
-    listed.compact_sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
+    listed.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     listed
 }
 

@@ -13,7 +13,6 @@ use super::error::Result;
 use super::inspect::AccountQuery;
 use super::service::AdminService;
 use super::views::{AccountState, AccountSummary, PAGE_SIZE};
-use crate::sort::CompactSort as _;
 use crate::users::records::strongest_factor;
 use crate::users::{AccountOrder, FoundAccount, StatusCounts};
 
@@ -60,8 +59,8 @@ impl AdminService {
         // The index knows only the day of a sign-in, and the list shows its time.
         match query.parse_sort()? {
             sort if sort.order != AccountOrder::LastSignIn => {}
-            sort if sort.is_reversed => people.compact_sort_by_key(|person| person.last_sign_in),
-            _ => people.compact_sort_by_key(|person| Reverse(person.last_sign_in)),
+            sort if sort.is_reversed => people.sort_by_key(|person| person.last_sign_in),
+            _ => people.sort_by_key(|person| Reverse(person.last_sign_in)),
         }
         Ok(PeopleList { people, next: page.next, total: page.total, offset: page.offset, counts: page.counts })
     }

@@ -16,7 +16,6 @@ use super::declarations::{Declarations, GateSettings, host_id};
 use super::groups::Groups;
 use super::radius::RadiusConnection;
 use crate::backend::Settings;
-use crate::sort::CompactSort as _;
 
 /// What the store has.
 #[derive(Default)]
@@ -96,7 +95,7 @@ impl Catalog {
             by_id.insert(application.id.clone(), Arc::new(application));
         }
         let mut applications: Vec<Arc<Application>> = by_id.values().cloned().collect();
-        applications.compact_sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
+        applications.sort_by_cached_key(|it| (it.audit_name(), it.source, it.id.clone()));
         let clients = applications.iter().filter_map(|it| Some((it.id.clone(), Arc::new(it.to_openid()?)))).collect();
         let origin = format!("{}/", settings.origin).parse::<Target>();
         Self {

@@ -13,7 +13,6 @@ use postern_core::port::{Count, LogEntry, MAX_COMMIT_SIZE, Window};
 
 use super::tables::{self, RefusedRequest};
 use crate::backend::Backend;
-use crate::sort::CompactSort as _;
 
 /// The capacity of each of an application's two logs.
 const MAX_REFUSALS: usize = 20;
@@ -154,7 +153,7 @@ impl Monitor {
             }
         }
         refusals.retain(|refusal| now < refusal.at + REFUSAL_RETENTION);
-        refusals.compact_sort_by_key(|refusal| Reverse(refusal.at));
+        refusals.sort_by_key(|refusal| Reverse(refusal.at));
         Ok(refusals)
     }
 }

@@ -11,7 +11,6 @@ use super::detail::dropped_events;
 use super::event::{Action, Actor, first_id_at};
 use super::log::AuditLog;
 use super::tables;
-use crate::sort::CompactSort as _;
 
 /// How many of the oldest segments of each chain one round looks at.
 const SEGMENTS_PER_READ: usize = 64;
@@ -233,7 +232,7 @@ impl AuditLog {
         }
         *is_shrinking |= bytes > share;
         let max_bytes = if *is_shrinking { percent(share, SHRINK_PERCENT) } else { share };
-        candidates.compact_sort_by(|a, b| a.segment.end.last_id.cmp(&b.segment.end.last_id));
+        candidates.sort_by(|a, b| a.segment.end.last_id.cmp(&b.segment.end.last_id));
         let mut keys = Vec::new();
         for Candidate { chain, segment, keys: own_keys, is_last_read } in candidates {
             let chain = &mut head.chains[chain];

@@ -27,7 +27,6 @@ use super::tables::{self, UserKind, credential_index};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, AuditLog};
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
-use crate::sort::CompactSort as _;
 use crate::users::{SessionState, UserRepository, Users};
 
 /// Rate limit on API key requests, per network and email address.
@@ -549,7 +548,7 @@ impl Clients {
                 break;
             }
         }
-        clients.compact_sort_by_key(|client| client.requested_at);
+        clients.sort_by_key(|client| client.requested_at);
         let mut summaries = Vec::new();
         for client in clients {
             let is_suspended = client.is_suspended() && client.disabled_at.is_none();

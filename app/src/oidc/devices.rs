@@ -10,7 +10,6 @@ use utoipa::ToSchema;
 use super::grants::known_client;
 use super::provider::Provider;
 use crate::applications::Catalog;
-use crate::sort::CompactSort as _;
 
 /// A browser, or a native program with a refresh token, that is signed in to an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,7 +74,7 @@ impl Provider {
         });
         let mut devices: Vec<_> = sessions.collect();
         // A device without a session is described by the grant that was used last.
-        grants.compact_sort_by_key(|grant| Reverse(grant.last_used_at()));
+        grants.sort_by_key(|grant| Reverse(grant.last_used_at()));
         for grant in grants {
             let Some(application) = known_client(&catalog, &grant.client_id) else { continue };
             let has_left = grant.is_program && !grant.can_refresh(&application, now);
@@ -103,7 +102,7 @@ impl Provider {
             device.applications.sort();
             device.applications.dedup();
         }
-        devices.compact_sort_by_key(|device| Reverse(device.last_used_at));
+        devices.sort_by_key(|device| Reverse(device.last_used_at));
         Ok(devices)
     }
 }

@@ -15,7 +15,6 @@ use super::logout::LogoutQueue;
 use super::tables::{self, LogoutJob};
 use crate::applications::{Catalog, OpenIdApplication, Registry};
 use crate::backend::Backend;
-use crate::sort::CompactSort as _;
 use crate::users::{self, RecordCache, UserRepository, Users};
 
 /// One commit can delete this many grants and queue their logouts.
@@ -153,7 +152,7 @@ impl Grants {
         let now = tx.now;
         let (mut grants, _) = self.load_each(account, ids).await?;
         let catalog = self.registry.current().await?;
-        grants.compact_sort_by_cached_key(|grant| {
+        grants.sort_by_cached_key(|grant| {
             let can_refresh = known_client(&catalog, &grant.client_id).is_some_and(|it| grant.can_refresh(&it, now));
             (can_refresh || grant.access_tokens.iter().any(|token| now < token.expires_at), grant.last_used_at())
         });

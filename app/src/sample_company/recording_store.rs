@@ -12,7 +12,6 @@ use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use super::tables::{self, SampleRecord};
 use crate::audit::{self, AuditEvent};
 use crate::backend::Backend;
-use crate::sort::CompactSort as _;
 use crate::users::address_of;
 use crate::{applications, users};
 
@@ -36,7 +35,7 @@ impl RecordingStore {
     /// Removes and returns the audit events of the commits so far, oldest first.
     pub fn take_events(&self) -> Vec<AuditEvent> {
         let mut events = std::mem::take(&mut *self.events());
-        events.compact_sort_by(|a, b| a.id.cmp(&b.id));
+        events.sort_by(|a, b| a.id.cmp(&b.id));
         events
     }
 

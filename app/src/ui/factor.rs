@@ -11,7 +11,6 @@ use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
-use crate::sort::CompactSort as _;
 use crate::users::{Choice, FactorMethod, Users};
 use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::features::Availability;
@@ -138,7 +137,7 @@ impl FactorCatalog {
     /// Returns the second factors in the order in which they are recommended to accounts: the strongest first.
     pub fn by_recommendation(&self) -> impl Iterator<Item = &dyn FactorModule> {
         let mut factors: Vec<_> = self.iter().filter(|factor| factor.strength() > FactorStrength::Mail).collect();
-        factors.compact_sort_by_key(|factor| Reverse(factor.strength()));
+        factors.sort_by_key(|factor| Reverse(factor.strength()));
         factors.into_iter()
     }
 

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use super::tables;
 use crate::backend::Backend;
-use crate::sort::CompactSort as _;
 use postern_core::engine::{InternalError, RecordKey, Result, UseCaseError};
 use postern_core::factor::Notice;
 use postern_core::metrics;
@@ -71,7 +70,7 @@ impl ActivityLog {
         }
         events.retain(|event| now < event.at + self.backend.settings.activity_retention);
         // The sort is stable: entries of one log with the same time stay in their order.
-        events.compact_sort_by_key(|event| std::cmp::Reverse(event.at));
+        events.sort_by_key(|event| std::cmp::Reverse(event.at));
         Ok(events)
     }
 }

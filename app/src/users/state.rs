@@ -1,6 +1,5 @@
 //! In-memory session and user state, with pure helper functions.
 
-use crate::sort::CompactSort as _;
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Result};
 pub use postern_core::factor::email_code::address_of;
@@ -121,7 +120,7 @@ impl SessionState {
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
         let entries = self.user.sessions.iter().filter_map(|session| Some((session, session.origin.as_ref()?)));
         let mut listed: Vec<_> = entries.filter(|(_, origin)| self.timeouts.is_live(origin, self.now)).collect();
-        listed.compact_sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
+        listed.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         listed
     }
 }

@@ -19,7 +19,6 @@ pub(crate) use entries::Entries;
 
 use super::report::{Conflict, EntryProblem, EntryProblemKind, Hold, Proposal, Report};
 use super::runs::Outcome;
-use crate::sort::CompactSort as _;
 use entries::{CheckedEntry, Presence};
 use hold::HoldPolicy;
 use matching::{Decision, Matcher};
@@ -159,10 +158,10 @@ impl<'a> Plan<'a> {
 
     /// Makes the plan independent of the order of the entries and the accounts.
     fn sort(&mut self) {
-        self.changes.compact_sort_by_cached_key(Change::sort_key);
-        self.conflicts.compact_sort_by_cached_key(|it| (it.kind, it.person.address.clone(), it.person.dn.clone()));
-        self.problems.compact_sort_by_cached_key(|it| (it.kind, it.person.dn.clone()));
-        self.proposals.compact_sort_by_cached_key(|it| it.person.address.clone());
+        self.changes.sort_by_cached_key(Change::sort_key);
+        self.conflicts.sort_by_cached_key(|it| (it.kind, it.person.address.clone(), it.person.dn.clone()));
+        self.problems.sort_by_cached_key(|it| (it.kind, it.person.dn.clone()));
+        self.proposals.sort_by_cached_key(|it| it.person.address.clone());
     }
 
     /// Returns a hash of the changes that are waiting, or `None` if there are none.
@@ -178,7 +177,7 @@ impl<'a> Plan<'a> {
     /// Releases the changes that are waiting. A search that finds nobody still needs attention, so that hold stays.
     pub fn confirm(&mut self) {
         self.changes.append(&mut self.waiting);
-        self.changes.compact_sort_by_cached_key(Change::sort_key);
+        self.changes.sort_by_cached_key(Change::sort_key);
         self.hold = self.hold.filter(|hold| *hold == Hold::Empty);
     }
 
@@ -190,7 +189,7 @@ impl<'a> Plan<'a> {
     /// Returns what operators see of the plan, with complete lists.
     pub fn into_report(mut self, is_preview: bool) -> Report {
         // Applying the plan may have added problems.
-        self.problems.compact_sort_by_key(|problem| problem.kind);
+        self.problems.sort_by_key(|problem| problem.kind);
         let mut report = Report {
             is_preview,
             hold: self.hold,
@@ -214,7 +213,7 @@ fn groups_within_limit(wanted: &[GroupName], account: Option<&KnownAccount>) -> 
     let from_operators = account.into_iter().flat_map(KnownAccount::groups_from_operators);
     let room = MAX_MEMBERSHIPS.saturating_sub(from_operators.filter(|group| !wanted.contains(group)).count());
     let mut groups = wanted.to_vec();
-    groups.compact_sort_by_key(|group| !current.contains(group));
+    groups.sort_by_key(|group| !current.contains(group));
     groups.truncate(room);
     groups.sort();
     groups

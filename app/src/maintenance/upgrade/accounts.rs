@@ -20,7 +20,6 @@ use super::output::{Output, expiry};
 use super::tables::{in_identity_slot, owner};
 use super::value::Value;
 use crate::hardware_tokens::{self, InventoryRecord, TokenState};
-use crate::sort::CompactSort as _;
 use crate::users::records::{AddressEntry, CredentialEntry, GrantIndex};
 use crate::users::{address_factor, address_of, tables};
 
@@ -188,7 +187,7 @@ impl Accounts {
             }
         }
         // A derived name must not take one that an administrator has chosen.
-        invitations.compact_sort_by_key(|invitation| invitation.invitee.user_name.is_none());
+        invitations.sort_by_key(|invitation| invitation.invitee.user_name.is_none());
         for OldInvitation { invitee, expires_at, was_sent_by_administrator } in invitations {
             let address = invitee.address.normalized();
             let address_key = tables::address(output.lookup, &address);

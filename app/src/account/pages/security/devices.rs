@@ -10,7 +10,6 @@ use crate::account::service::Accounts;
 use crate::gate::Gate;
 use crate::i18n::{SLOT, browser_name};
 use crate::oidc::Device;
-use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 
 pub fn routes() -> Routes {
@@ -101,7 +100,7 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
     let create = offers_app_passwords.then(|| {
         view! { <ButtonLink label=t!("app-password-create") href=Page::NewAppPassword.path() kind=Kind::Outlined /> }
     });
-    devices.compact_sort_by_key(|device| Some(device.handle) != current);
+    devices.sort_by_key(|device| Some(device.handle) != current);
     let mut rows = Vec::new();
     for device in devices {
         let trust = trusted.extract_if(.., |browser| browser.handle == Some(device.handle)).next();

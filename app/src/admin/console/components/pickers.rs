@@ -3,7 +3,6 @@
 use super::forms::CheckboxChip;
 use crate::admin::{AccountPage, AccountQuery, AccountState, AccountSummary, AdminService, GroupView, Result};
 use crate::i18n;
-use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 use crate::users::AccountOrder;
 
@@ -36,7 +35,7 @@ pub fn GroupPicker(
     let none = (groups.is_empty() && children.is_none()).then(|| t!("console-no-groups"));
     let shows_all = groups.len() <= MAX_VISIBLE_GROUPS;
     let (mut visible, others): (Vec<_>, Vec<_>) = groups.into_iter().partition(|group| shows_all || is_chosen(group));
-    visible.compact_sort_by_key(|group| !is_chosen(group));
+    visible.sort_by_key(|group| !is_chosen(group));
     view! {
         <fieldset>
             <legend>{legend}</legend>

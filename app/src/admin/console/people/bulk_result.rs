@@ -8,7 +8,6 @@ use crate::admin::console::components::{Column, ConsolePage, Panel, PersonLink, 
 use crate::admin::console::{Frame, load, query_string};
 use crate::admin::{AdminService, BulkAction, BulkEntry, BulkResults, Result};
 use crate::i18n::Message;
-use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminBulkResult;
@@ -65,7 +64,7 @@ pub fn view(frame: Frame, action: BulkAction, group: &str, mut entries: Vec<Bulk
         0 => NoteView::done(Message::new(t!("admin-done"), summary)),
         count => NoteView::wait(Message::new(t_count!("console-bulk-skipped", count = count), summary)),
     };
-    entries.compact_sort_by_key(|entry| entry.skip.is_none());
+    entries.sort_by_key(|entry| entry.skip.is_none());
     let row = |BulkEntry { id, name, address, is_invited, skip }| {
         let (tone, icon, text) = match skip {
             Some(skip) => (Tone::Warning, IconName::Alert, bulk_texts::reason(&skip)),

@@ -7,7 +7,6 @@ use crate::admin::console::components::{
 };
 use crate::applications::{AccessVerdict, ApplicationAccess};
 use crate::i18n::time;
-use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 
 /// How many applications the overview lists.
@@ -26,7 +25,7 @@ pub fn panel(context: &PersonContext) -> AnyView {
     if applications.is_empty() {
         return view! { <Panel title><EmptyLine text=t!("console-person-applications", "none") /></Panel> }.into_any();
     }
-    applications.compact_sort_by_key(|application| rank(application));
+    applications.sort_by_key(|application| rank(application));
     applications.truncate(MAX_IN_OVERVIEW);
     let href = context.tab_url("applications");
     let check = quiet_link(t!("console-person-check-url"), format!("{href}#url"));

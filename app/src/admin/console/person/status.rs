@@ -11,14 +11,13 @@ use crate::admin::console::components::{Banner, Bullets, quiet_link};
 use crate::admin::{DisabledBy, Reason, SignInMethod};
 use crate::directory::LinkStatus;
 use crate::i18n::time;
-use crate::sort::CompactSort as _;
 use crate::ui::prelude::*;
 
 pub fn banner(context: &PersonContext) -> AnyView {
     let name = context.name();
     let findings = &context.person.sign_in;
     let mut reasons: Vec<_> = findings.reasons.iter().collect();
-    reasons.compact_sort_by_key(|reason| !is_obstacle(reason));
+    reasons.sort_by_key(|reason| !is_obstacle(reason));
     let mut items: Vec<_> = reasons.into_iter().map(|reason| describe(reason, context)).collect();
     items.dedup();
     let locked = &context.account().locked_applications;

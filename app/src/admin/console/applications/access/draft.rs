@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 use super::words::Entry;
 use crate::admin::{AdminRefusal, AdminService, ApplicationView, Result};
 use crate::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
-use crate::sort::CompactSort as _;
 use crate::ui::path::Page;
 
 /// The level of a path rule that follows its application.
@@ -209,7 +208,7 @@ impl Draft {
             return Err(AdminRefusal::InvalidApplication(InvalidField::Who).into());
         }
         // The order of the checkboxes is no change.
-        who.compact_sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));
+        who.sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));
         Ok(who)
     }
 
