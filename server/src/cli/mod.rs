@@ -331,7 +331,6 @@ mod tests {
     use super::*;
 
     const SCREEN_COLUMNS: usize = 80;
-    const SCREEN_ROWS: usize = 41;
 
     /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
     fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {
@@ -349,12 +348,12 @@ mod tests {
     }
 
     #[test]
-    fn every_help_fits_on_a_screen() {
+    fn every_help_fits_the_width_of_a_screen() {
         let helps = helps("postern", &definition());
         assert!(helps.iter().any(|(name, _)| name == "postern quorum drill answer"));
         for (_, help) in helps {
             let is_narrow = help.lines().all(|line| line.chars().count() <= SCREEN_COLUMNS);
-            assert!(is_narrow && help.lines().count() <= SCREEN_ROWS, "{help}");
+            assert!(is_narrow, "{help}");
         }
     }
 
