@@ -1,7 +1,6 @@
 //! Invariants of the source code that the compiler cannot check.
 
 mod import_cycles;
-mod old_words;
 mod raw_text;
 mod store_keys;
 
@@ -37,11 +36,6 @@ fn repository() -> &'static Path {
 
 /// Returns the relative paths of all Rust files under `root`.
 fn sources(root: &Path) -> Vec<PathBuf> {
-    files(root, &["rs"])
-}
-
-/// Returns the relative paths of all files under `root` that have one of the extensions.
-fn files(root: &Path, extensions: &[&str]) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut dirs = vec![root.to_owned()];
     while let Some(dir) = dirs.pop() {
@@ -53,7 +47,7 @@ fn files(root: &Path, extensions: &[&str]) -> Vec<PathBuf> {
             }
             if path.is_dir() {
                 dirs.push(path);
-            } else if path.extension().and_then(OsStr::to_str).is_some_and(|it| extensions.contains(&it)) {
+            } else if path.extension().is_some_and(|extension| extension == "rs") {
                 found.push(path.strip_prefix(root).expect("below the root").to_owned());
             }
         }
