@@ -141,8 +141,6 @@ impl App {
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
         services.maintenance.claim_store().await?;
-        // An upgrade or a restore may have been interrupted in its last step.
-        maintenance::import_old_events(&services.backend, &services.audit).await?;
         applications::report_start(&services).await;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {

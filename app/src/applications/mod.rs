@@ -40,7 +40,7 @@ pub(crate) use fields::{DEFAULT_LEVEL, MAX_MEMBERS, checked_description};
 pub use groups::Groups;
 pub use monitor::Monitor;
 pub use openid::OpenIdConnection;
-pub(crate) use openid::{DEFAULT_REFRESH_LIFETIME, SecretHash};
+pub(crate) use openid::SecretHash;
 pub use proxy::{PathAccess, PathRule, ProxyConnection};
 pub use radius::{RADIUS_LEVEL, RadiusConnection};
 pub use registry::{Registry, ReloadError};

@@ -12,7 +12,7 @@ use url::{Host, Url};
 use super::algorithm::Algorithm;
 use super::scope::Scopes;
 
-pub(crate) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
+pub(super) const DEFAULT_REFRESH_LIFETIME: Duration = Duration::from_hours(30 * 24);
 
 /// The maximum length of a URI, in bytes.
 const MAX_URI_LEN: usize = 512;

@@ -88,31 +88,6 @@ impl AuditLog {
         Ok(())
     }
 
-    /// Begins the log if there is none, and appends events of an earlier version without logging them. Skips those that
-    /// have expired or are there already, so it can be repeated. Successive calls should go from old to new events.
-    ///
-    /// # Errors
-    /// Fails if the store is unavailable, or the id of an event is malformed.
-    pub async fn import(&self, mut events: Vec<AuditEvent>) -> Result<(), InternalError> {
-        self.begin().await?;
-        let oldest_kept = self.oldest_kept_id();
-        events.retain(|event| event.id > oldest_kept);
-        events.sort_by(|a, b| a.id.cmp(&b.id));
-        events.dedup_by(|a, b| a.id == b.id);
-        for batch in events.chunks(EVENTS_PER_COMMIT) {
-            let present = self.ids_between(batch[0].at, &batch[batch.len() - 1].id).await?;
-            let new: Vec<AuditEvent> = batch.iter().filter(|event| !present.contains(&event.id)).cloned().collect();
-            let mut tx = Transaction::new(&self.backend.records, self.backend.now());
-            loop {
-                self.append(&mut tx, new.clone()).await?;
-                if tx.commit().await? {
-                    break;
-                }
-            }
-        }
-        Ok(())
-    }
-
     /// Puts the head and the segments that these events change. Returns the new part of each chain.
     async fn append(&self, tx: &mut Transaction<'_>, events: Vec<AuditEvent>) -> Result<Vec<Segment>, InternalError> {
         let mut head = match tx.get(&tables::head()).await? {

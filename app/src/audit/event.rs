@@ -274,7 +274,7 @@ impl Actor {
     }
 }
 
-/// An entry of the audit log. Version 0.1.0 stored this form, with named fields, and the upgrade reads it.
+/// An entry of the audit log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuditEvent {
     /// Unique, and ordered by time: hexadecimal digits, of which the first 12 are `at` in milliseconds.

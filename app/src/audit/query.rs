@@ -1,7 +1,7 @@
 //! Reads the audit log: merges the pending events and the chains by id. A cursor is a bound on ids, so it stays valid
 //! when events move to a chain.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use postern_core::engine::{InternalError, Paged};
 use postern_core::model::Timestamp;
@@ -136,18 +136,6 @@ impl AuditLog {
             range.skip_to(order, &cursor);
         }
         self.read_range(range, filter, order, limit).await
-    }
-
-    /// Returns the ids of the events from a time up to and including an id.
-    pub(super) async fn ids_between(&self, since: Timestamp, last: &str) -> Result<BTreeSet<String>, InternalError> {
-        let mut range = IdRange { low: first_id_at(since), high: just_after(last) };
-        let mut ids = BTreeSet::new();
-        loop {
-            let page = self.read_range(range.clone(), &AuditFilter::default(), Order::Ascending, usize::MAX).await?;
-            ids.extend(page.items.into_iter().map(|event| event.id));
-            let Some(next) = page.next else { return Ok(ids) };
-            range.skip_to(Order::Ascending, &next);
-        }
     }
 
     async fn read_range(

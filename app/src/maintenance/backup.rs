@@ -5,7 +5,7 @@ use std::sync::Arc;
 use futures::stream::{self, Stream};
 
 use super::service::{Maintenance, emptied_key};
-use super::version::{MOVED, PREVIOUS_STORE_VERSION, STORE_VERSION, has_previous_layout, write_version};
+use super::version::{MOVED, OpenError, STORE_VERSION, is_unconverted, write_version};
 use crate::audit::AuditSnapshot;
 use crate::backend::portal_key;
 use crate::users::tables::is_derived;
@@ -137,14 +137,17 @@ pub fn is_unique_key(key: &Key) -> bool {
 ///
 /// # Errors
 ///
-/// Fails if the store is unavailable.
-pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreError> {
+/// Fails if the store is unavailable, or is from Postern 0.1.0.
+pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
+    if is_unconverted(store, now).await? {
+        return Err(OpenError::Unconverted);
+    }
+
     let key = portal_key("version");
     let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
     let Some(found) = found else { return Ok(()) };
-    let version = if has_previous_layout(store, now).await? { PREVIOUS_STORE_VERSION } else { STORE_VERSION };
-    store
-        .write(Write::new(key, Expect::Revision(found.revision), version.to_string().into_bytes(), None), now)
-        .await
-        .map(drop)
+
+    let stamp = Write::new(key, Expect::Revision(found.revision), STORE_VERSION.to_string().into_bytes(), None);
+    store.write(stamp, now).await?;
+    Ok(())
 }

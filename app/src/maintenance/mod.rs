@@ -1,4 +1,4 @@
-//! Opening, checking, backing up, restoring and upgrading the store, and master key rotation.
+//! Opening, checking, backing up and restoring the store, and master key rotation.
 
 mod backup;
 mod certificates;
@@ -10,7 +10,6 @@ mod restore;
 mod rotation;
 mod service;
 mod tables;
-mod upgrade;
 mod version;
 
 pub use backup::{BackupSealer, is_unique_key, undo_move};
@@ -24,7 +23,4 @@ pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Sna
 pub use rotation::RotationCounts;
 pub use service::{Maintenance, NotReady};
 pub use tables::{AcmeAccount, IssuedCertificate};
-pub use upgrade::{
-    Conversion, Converter, ExcludedAccount, Upgrade, UpgradeError, UpgradeStage, excluded_accounts, import_old_events,
-};
-pub use version::OpenError;
+pub use version::{OpenError, check_layout, is_unconverted};

@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 
 use super::demo::check_not_demo;
 use super::master_keys;
-use super::version::{OpenError, STORE_VERSION, check_version};
+use super::version::{OpenError, STORE_VERSION, check_layout, check_version};
 use crate::audit;
 use crate::backend::{Adapters, Backend, Settings, portal_key};
 use postern_core::engine::Records;
@@ -77,7 +77,7 @@ async fn open_secret(
     Ok(((key, value), plaintext))
 }
 
-pub(super) fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
+fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
     Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
 }
 
@@ -116,14 +116,12 @@ pub async fn check(
     expected: Option<&str>,
     now: Timestamp,
 ) -> Result<StoreState, OpenError> {
-    if let Some(stamp) = store.load(&portal_key("version"), now).await? {
-        check_version(&stamp.value)?;
-    }
+    check_layout(store, now).await?;
     check_identity(store, Sealer::new(masters).as_ref(), expected, now).await
 }
 
-/// Like [`check`], for a store of any version. `sealer` is `None` without a master key.
-pub(super) async fn check_identity(
+/// Checks the identity records and the master keys. `sealer` is `None` without a master key.
+async fn check_identity(
     store: &dyn Store,
     sealer: Option<&Sealer>,
     expected: Option<&str>,

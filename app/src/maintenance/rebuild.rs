@@ -1,4 +1,4 @@
-//! Rebuilds the records that are derived from accounts, after a restore or an upgrade.
+//! Rebuilds the records that are derived from accounts, after a restore.
 
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{Result, UseCaseError};
@@ -13,7 +13,7 @@ use crate::users::tables;
 const CONCURRENCY: usize = 64;
 
 impl Maintenance {
-    /// Calls [`Self::rebuild`] if a restore or an upgrade has not got that far.
+    /// Calls [`Self::rebuild`] if a restore has not got that far.
     ///
     /// # Errors
     /// Fails if the store is unavailable.

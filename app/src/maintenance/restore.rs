@@ -15,7 +15,7 @@ use super::master_keys;
 use super::open::restored_key;
 use super::service::Maintenance;
 use super::tables::demo_marker;
-use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
+use super::version::{MOVED, RESTORING, STORE_VERSION, STORE_VERSION_OF_0_1_0, write_version};
 use crate::audit;
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
 use crate::users::tables::{self, DELETIONS_LIMITS, USER};
@@ -35,7 +35,7 @@ pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
 const MAX_MIGRATION_AGE: Duration = Duration::from_hours(24);
 
 /// Number of values per import batch.
-pub(super) const IMPORT_BATCH: usize = 1_000;
+const IMPORT_BATCH: usize = 1_000;
 
 /// Name of a vault's root record, and the store slot for data shared by all vaults.
 const VAULT: &str = "vault";
@@ -149,6 +149,9 @@ pub struct Restorer {
 impl Restorer {
     /// The version of the stored data that can be restored.
     pub const STORE_VERSION: u32 = STORE_VERSION;
+
+    /// The version in the backups of Postern 0.1.0, which must be restored with Postern 0.2.0.
+    pub const STORE_VERSION_OF_0_1_0: u32 = STORE_VERSION_OF_0_1_0;
 
     /// Returns `None` if there is no master key.
     pub fn new(
@@ -552,7 +555,7 @@ fn prepend_missing(log: &mut Vec<Vec<u8>>, entries: impl IntoIterator<Item = Vec
 
 /// Removes an existing value unless importing the planned one overwrites it. Importing a log appends, so entries that
 /// the store already has are removed from the plan.
-pub(super) async fn reconcile(
+async fn reconcile(
     store: &dyn Store,
     key: Key,
     existing: Content,

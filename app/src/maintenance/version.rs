@@ -2,13 +2,13 @@
 
 use crate::backend::portal_key;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Store, StoreError, Write};
+use postern_core::port::{Expect, IndexRange, Key, Order, Store, StoreError, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are rejected.
 pub(super) const STORE_VERSION: u32 = 7;
 
-/// The version that Postern 0.1.0 wrote, and that `postern upgrade` converts.
-pub(super) const PREVIOUS_STORE_VERSION: u32 = 5;
+/// The version that Postern 0.1.0 wrote, and that only Postern 0.2.0 converts.
+pub(super) const STORE_VERSION_OF_0_1_0: u32 = 5;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]
@@ -28,15 +28,9 @@ pub enum OpenError {
     #[error("the store has version {0}, this postern supports version {STORE_VERSION}")]
     UnsupportedVersion(String),
     #[error(
-        "the store is from Postern 0.1.0: stop all instances, and run `postern upgrade`, which makes a backup first"
+        "the store is from Postern 0.1.0, and was left unchanged: install Postern 0.2.0, complete `postern upgrade` with it, and then install this version again"
     )]
-    NeedsUpgrade,
-    #[error("an upgrade of the store is running or was interrupted: repeat it with `postern upgrade`")]
-    UpgradeUnfinished,
-    #[error(
-        "Postern 0.1.0 has moved the store or has not finished restoring it: run `postern restore --undo-move`, repeat the restore with that version, or restore with --discard-newer"
-    )]
-    ClosedByPreviousVersion,
+    Unconverted,
     #[error(
         "the store was moved with `postern backup --move` and is disabled. If that backup will not be restored, run `postern restore --undo-move`"
     )]
@@ -67,27 +61,55 @@ pub(super) const MOVED: &str = "moved";
 /// Sentinel version stamp for a restore in progress.
 pub(super) const RESTORING: &str = "restoring";
 
-/// Sentinel version stamp for an upgrade that is writing the new values.
-pub(super) const UPGRADING: &str = "upgrading";
+/// Sentinel version stamps of Postern 0.2.0 while it converts a store.
+const CONVERTING: [&str; 2] = ["upgrading", "upgrading: cleanup"];
 
-/// Sentinel version stamp for an upgrade that is deleting the old values.
-pub(super) const CLEANING_UP: &str = "upgrading: cleanup";
+/// Checks that the store is empty or has the layout that this binary writes.
+///
+/// # Errors
+///
+/// Fails if the store is unavailable, has another version, was moved or is being restored.
+pub async fn check_layout(store: &dyn Store, now: Timestamp) -> Result<(), OpenError> {
+    if is_unconverted(store, now).await? {
+        return Err(OpenError::Unconverted);
+    }
+
+    let stamp = store.load(&portal_key("version"), now).await?;
+    stamp.map_or(Ok(()), |stamp| check_version(&stamp.value))
+}
 
 /// Accepts only the version stamp that this binary writes.
 pub(super) fn check_version(stamp: &[u8]) -> Result<(), OpenError> {
     match &*String::from_utf8_lossy(stamp) {
         version if version.parse() == Ok(STORE_VERSION) => Ok(()),
-        version if version.parse() == Ok(PREVIOUS_STORE_VERSION) => Err(OpenError::NeedsUpgrade),
-        UPGRADING | CLEANING_UP => Err(OpenError::UpgradeUnfinished),
         MOVED => Err(OpenError::Moved),
         RESTORING => Err(OpenError::RestoreUnfinished),
         version => Err(OpenError::UnsupportedVersion(version.to_owned())),
     }
 }
 
-/// Returns whether a store whose stamp is a sentinel has the accounts or the audit log of 0.1.0. Scans the store.
-pub(super) async fn has_previous_layout(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
-    Ok(!store.slots("holder", now).await?.is_empty() || !store.slots("audit-head", now).await?.is_empty())
+/// Returns whether the store has data of Postern 0.1.0 that Postern 0.2.0 has not finished converting.
+///
+/// # Errors
+///
+/// Fails if the store is unavailable.
+pub async fn is_unconverted(store: &dyn Store, now: Timestamp) -> Result<bool, StoreError> {
+    let Some(stamp) = store.load(&portal_key("version"), now).await? else { return Ok(false) };
+
+    match &*String::from_utf8_lossy(&stamp.value) {
+        // These stamps do not tell the version, so look for the accounts or the audit log of 0.1.0.
+        MOVED | RESTORING => {
+            Ok(!store.slots("holder", now).await?.is_empty() || !store.slots("audit-head", now).await?.is_empty())
+        }
+        stamp if stamp.parse() == Ok(STORE_VERSION_OF_0_1_0) || CONVERTING.contains(&stamp) => Ok(true),
+        _ => Ok(!store.range(&unconverted_audit_events(), now).await?.is_empty()),
+    }
+}
+
+/// The audit events that a conversion has yet to move. It does so last, when the store already has the new version.
+fn unconverted_audit_events() -> IndexRange {
+    let index = "old-audit-events".to_owned();
+    IndexRange { slot: Key::identity_slot("upgrade"), index, order: Order::Ascending, after: None, limit: 1 }
 }
 
 pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreError> {

@@ -196,11 +196,6 @@ pub(crate) struct GrantIndex {
 }
 
 impl GrantIndex {
-    /// Returns an index without grants.
-    pub fn with_client_ids(client_ids: BTreeSet<String>) -> Self {
-        Self { devices: BTreeMap::new(), client_ids }
-    }
-
     pub fn has_device(&self, device: DeviceHandle) -> bool {
         self.devices.contains_key(&device)
     }

@@ -107,7 +107,7 @@ pub(crate) fn is_derived(key: &Key) -> bool {
     key.identity_owner() == Some(DERIVED)
 }
 
-/// Exists from a restore or an upgrade until the derived records are rebuilt.
+/// Exists from a restore until the derived records are rebuilt.
 pub(crate) fn rebuild_marker() -> Key {
     Key::new(PORTAL_SLOT, "rebuild-needed")
 }

@@ -139,7 +139,7 @@ enum Command {
     /// Restores a backup and its journal (stop the portal first)
     #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
     Restore(RestoreArgs),
-    /// Backs up and converts a store of Postern 0.1.0
+    /// Checks whether the store needs an upgrade
     #[command(after_help = examples(&["upgrade"]))]
     Upgrade {
         /// Prints JSON

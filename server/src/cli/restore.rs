@@ -8,15 +8,13 @@ use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Args;
 use postern_app::audit::Action;
 use postern_app::factors;
-use postern_app::maintenance::{
-    Converter, OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, UpgradeStage, import_old_events, undo_move,
-};
+use postern_app::maintenance::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
 use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
 use postern_core::port::{Store, StoredValue};
 use postern_core::seal::MasterBytes;
 
-use super::{progress, upgrade};
+use super::progress;
 use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::cli::output::outln;
@@ -26,9 +24,6 @@ use crate::store::{self, EmbeddedStore, OpenStore};
 
 /// Subdirectory of the data directory in which the restored store is built.
 const STAGING_DIR: &str = "restoring";
-
-/// The versions of stored data whose backups can be restored.
-const RESTORABLE_VERSIONS: [u32; 2] = [Converter::STORE_VERSION, Restorer::STORE_VERSION];
 
 /// The arguments of `postern restore`.
 #[derive(Debug, Args)]
@@ -132,12 +127,7 @@ impl Restore<'_> {
             outln!("the last journal entry is incomplete, as after a crash, and is left out");
         }
         let is_move = header.is_move && position == header.position && !self.args.discard_newer;
-        let mut values = replay.apply_to(values);
-        if header.store_version == Converter::STORE_VERSION {
-            let conversion = upgrade::converter(self.config, &self.master_keys)?.convert(values, as_of)?;
-            upgrade::warn_of(&conversion.problems);
-            values = conversion.values;
-        }
+        let values = replay.apply_to(values);
         Ok(Snapshot { values, as_of, position, is_move, rolls_back_vaults: false })
     }
 
@@ -145,7 +135,11 @@ impl Restore<'_> {
         let file = File::open(path)?;
         let bar = progress::bar("Reading", file.metadata()?.len());
         let (mut decoder, header) = Decoder::begin(BufReader::new(bar.wrap_read(file)))?;
-        ensure!(RESTORABLE_VERSIONS.contains(&header.store_version), "it needs Postern {}", header.version);
+        ensure!(
+            header.store_version != Restorer::STORE_VERSION_OF_0_1_0,
+            "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
+        );
+        ensure!(header.store_version == Restorer::STORE_VERSION, "it needs Postern {}", header.version);
         if let Some(at) = at {
             ensure!(header.created_at <= at, "it was made later, at {}", header.created);
             ensure!(header.position.is_some(), "--at needs a journal, which only the embedded store has");
@@ -164,7 +158,7 @@ impl Restore<'_> {
     fn newest_backup(&self, dir: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
         // After a failed upgrade, the directory also has backups of the newer version.
         let is_usable = |header: Header| {
-            RESTORABLE_VERSIONS.contains(&header.store_version) && at.is_none_or(|at| header.created_at <= at)
+            header.store_version <= Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
         };
         let mut backups = backup::list_backups(dir)?.into_iter();
         let newest = backups.rfind(|path| self.args.at.is_none() || backup::read_header(path).is_ok_and(is_usable));
@@ -183,6 +177,13 @@ impl Restore<'_> {
 
     async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
         let old_store = old_store.filter(|_| !self.args.discard_newer);
+        // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
+        if let Some(store) = old_store
+            && matches!(is_unconverted(store, self.now).await, Ok(true))
+        {
+            bail!(OpenError::Unconverted);
+        }
+
         let spinner = progress::spinner("Verifying");
         let plan = self.restorer.plan(snapshot, old_store).await;
         drop(spinner);
@@ -207,24 +208,6 @@ impl Restore<'_> {
         Ok(plan)
     }
 
-    /// Returns whether the store that is replaced must be upgraded, so that its newer data can be kept.
-    async fn needs_upgrade(&self, replaced: &dyn Store) -> Result<bool> {
-        if self.args.discard_newer {
-            return Ok(false);
-        }
-        match UpgradeStage::of(replaced, self.now).await {
-            Err(error @ OpenError::ClosedByPreviousVersion) => Err(error.into()),
-            // The plan deals with a store that is damaged, closed or newer.
-            stage => Ok(stage.is_ok_and(UpgradeStage::needs_conversion)),
-        }
-    }
-
-    async fn upgrade(&self, replaced: &OpenStore) -> Result<()> {
-        outln!("the existing store is from Postern 0.1.0: it is upgraded first, and stays so if the restore fails");
-        let converted = upgrade::convert(self.config, replaced, &self.master_keys, None).await;
-        converted.map(drop).context("cannot upgrade the existing store; --discard-newer restores without its data")
-    }
-
     /// Restores into Redis, which cannot rename a set of keys atomically.
     async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
         let open_store = store::open(self.config).await?;
@@ -234,9 +217,6 @@ impl Restore<'_> {
         let exists = !target.is_empty_except(&[], self.now).await?;
         if exists && !self.args.replace {
             bail!("the store is not empty: use --replace, which keeps its newer data");
-        }
-        if self.needs_upgrade(&*target).await? {
-            self.upgrade(&open_store).await?;
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
         self.write(plan, &open_store, as_of).await
@@ -253,13 +233,6 @@ impl Restore<'_> {
             drop(EmbeddedStore::lock(dir)?);
             existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
             snapshot.is_move &= existing.is_some();
-        }
-        if let Some(replaced) = &existing
-            && self.needs_upgrade(replaced).await?
-        {
-            drop(existing);
-            self.upgrade(&store::open(self.config).await?).await?;
-            existing = Some(EmbeddedStore::open(dir)?);
         }
         let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await;
         if let Some(existing) = existing {
@@ -309,7 +282,6 @@ impl Restore<'_> {
         drop(bar);
         let _spinner = progress::spinner("Updating indexes");
         let portal = app::open_services_on_store(&self.staging_config(), target, &self.master_keys).await?;
-        import_old_events(&portal.backend, &portal.audit).await?;
         let source = match (report.is_move, report.used_newer_store) {
             (true, _) => "migration",
             (false, true) => "backup and newer store",

@@ -103,14 +103,6 @@ impl OpenStore {
         Arc::clone(&self.store)
     }
 
-    /// Returns the store with the job queue of version 0.1.0, which on Redis has other keys.
-    pub fn with_queue_of_0_1_0(&self) -> Arc<dyn Store> {
-        match &self.adapter {
-            Adapter::Embedded(_) => self.store(),
-            Adapter::Redis(redis) => Arc::new(redis.with_queue_of_0_1_0()),
-        }
-    }
-
     pub async fn status(&self) -> StoreStatus {
         let is_up = self.store.ping().await.is_ok();
         let (is_shared, version) = match &self.adapter {

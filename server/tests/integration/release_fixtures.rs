@@ -1,12 +1,11 @@
-//! Upgrades: the store and the backup of every release must still sign people in with every kind of factor.
+//! Upgrades: the store and the backup of every release since 0.2.0 must still sign people in with every kind of factor.
 //!
-//! `release_fixtures/` has one folder per release, and two more with a whole [`organisation`] on version 0.1.0. To add
-//! that of the current version, run
-//! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::current`. Never change a released folder.
+//! `release_fixtures/` has one folder per release, and one more with a whole [`organisation`]. To add that of the
+//! current version, extend [`RELEASES`] and run
+//! `SAVE_RELEASE_FIXTURES=1 cargo test --test integration release_fixtures::slow_current`. Never change a released folder.
 
-mod applications;
 mod organisation;
-mod upgrade;
+mod unconverted;
 
 use std::fs::{self, File};
 use std::io;
@@ -27,6 +26,9 @@ use testkit::smtp::SmtpServer;
 
 use self::organisation::Organisation;
 
+/// The releases whose data this version must read.
+const RELEASES: [&str; 1] = ["0.2.0"];
+
 const ORIGIN: &str = "https://mfa.example.org";
 const REDIRECT_URI: &str = "https://wiki.example.org/callback";
 
@@ -35,7 +37,6 @@ const CREATED_AT: u64 = 1_800_000_000;
 const UPGRADED_AT: u64 = CREATED_AT + 24 * 60 * 60;
 
 const STORE_FILES: [&str; 2] = ["postern.redb", "store-id"];
-const REDIS_FILE: &str = "dump.rdb";
 const BACKUP_FILE: &str = "postern.backup";
 const MANIFEST_FILE: &str = "manifest.json";
 
@@ -146,30 +147,20 @@ impl Portal {
     async fn empty(folder: &Path, store: StoreKind) -> Self {
         let mut portal = Self::new(&Manifest::read(folder).master_key, UPGRADED_AT).await;
         if store == StoreKind::Redis {
-            portal.start_redis();
+            let redis = RedisServer::start();
+            portal.process.set("POSTERN_REDIS_URL", &redis.url());
+            portal.redis = Some(redis);
         }
         portal
     }
 
     /// Returns a portal with the store in `folder`, at the time of the upgrade.
     async fn with_store_of(folder: &Path) -> Self {
-        let mut portal = Self::empty(folder, StoreKind::Embedded).await;
-        if folder.join(format!("{REDIS_FILE}.gz")).exists() {
-            portal.unpack(folder, REDIS_FILE);
-            portal.start_redis();
-        } else {
-            for name in STORE_FILES {
-                portal.unpack(folder, name);
-            }
+        let portal = Self::empty(folder, StoreKind::Embedded).await;
+        for name in STORE_FILES {
+            portal.unpack(folder, name);
         }
         portal
-    }
-
-    /// Starts Redis, which loads its dump from the data directory if there is one.
-    fn start_redis(&mut self) {
-        let redis = RedisServer::start_with(&["--dir", &self.process.data_dir().to_string_lossy()]);
-        self.process.set("POSTERN_REDIS_URL", &redis.url());
-        self.redis = Some(redis);
     }
 
     /// Copies a file of a fixture to the data directory.
@@ -341,8 +332,8 @@ enum StoreKind {
 enum Source {
     /// A store of this version.
     Store,
-    /// An upgraded store, or one that is newer than the backup that has replaced it. Its grants have ended.
-    UpgradedStore,
+    /// A store of 0.1.0 that 0.2.0 has converted. Its grants have ended.
+    ConvertedStore,
     /// A backup. What a restore invalidates is in `docs/reference/effects-of-a-restore.md`.
     Backup,
 }
@@ -350,8 +341,8 @@ enum Source {
 async fn verify_store(folder: &Path) {
     println!("the store in {}", folder.display());
     let portal = Portal::with_store_of(folder).await;
-    let was_upgraded = portal.run_json(&["upgrade"])["upgraded"] == true;
-    verify(portal, folder, if was_upgraded { Source::UpgradedStore } else { Source::Store }).await;
+    assert_eq!(portal.run_json(&["upgrade"])["upgraded"], false);
+    verify(portal, folder, Source::Store).await;
 }
 
 async fn verify_backup(folder: &Path, store: StoreKind) {
@@ -384,7 +375,7 @@ async fn verify(mut portal: Portal, folder: &Path, source: Source) {
         }
     }
     if let Some(organisation) = organisation {
-        organisation.verify(&portal, source, now).await;
+        organisation.verify(&portal, now).await;
     }
     if let Some(secret) = radius_secret {
         verify_radius(&portal, &secret, &accounts, now + 30).await;
@@ -402,46 +393,45 @@ async fn verify_radius(portal: &Portal, secret: &str, accounts: &[Account], now:
     }
 }
 
-fn releases() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/integration/release_fixtures")
-}
-
-fn fixtures() -> Vec<PathBuf> {
-    let entries = fs::read_dir(releases()).expect("a directory").map(|entry| entry.expect("an entry").path());
-    let folders: Vec<_> = entries.filter(|path| path.is_dir()).collect();
-    assert!(folders.contains(&releases().join("0.1.0")), "{folders:?}");
-    folders
+fn fixture(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/integration/release_fixtures").join(name)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn store_of_every_release_signs_in_with_every_factor() {
-    for folder in fixtures() {
+    for folder in RELEASES.map(fixture) {
         verify_store(&folder).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn store_that_0_2_0_has_converted_keeps_the_whole_organisation() {
+    let folder = fixture("0.2.0-converted");
+    verify(Portal::with_store_of(&folder).await, &folder, Source::ConvertedStore).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn backup_of_every_release_signs_in_with_every_factor_on_the_embedded_store() {
-    for folder in fixtures() {
+    for folder in RELEASES.map(fixture) {
         verify_backup(&folder, StoreKind::Embedded).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn backup_of_every_release_signs_in_with_every_factor_on_redis() {
-    for folder in fixtures() {
+    for folder in RELEASES.map(fixture) {
         verify_backup(&folder, StoreKind::Redis).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn current_version_generates_fixtures_that_sign_in_with_every_factor() {
+async fn slow_current_version_generates_fixtures_that_sign_in_with_every_factor() {
     let generated = tempfile::tempdir().expect("a directory");
     generate(generated.path()).await;
     verify_store(generated.path()).await;
     verify_backup(generated.path(), StoreKind::Embedded).await;
     if std::env::var_os("SAVE_RELEASE_FIXTURES").is_some() {
-        let folder = releases().join(env!("CARGO_PKG_VERSION"));
+        let folder = fixture(env!("CARGO_PKG_VERSION"));
         fs::create_dir(&folder).expect("this version has no fixtures yet");
         for file in fs::read_dir(generated.path()).expect("a directory").map(|entry| entry.expect("an entry")) {
             fs::copy(file.path(), folder.join(file.file_name())).expect("a writable directory");

@@ -95,7 +95,6 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("checklist-hidden", KIB, "that the console's set-up checklist is hidden"),
     ("counted-at", KIB, "when the total size of all vaults was counted"),
     ("unused-began", KIB, "when the deletion of unused vaults or accounts was enabled"),
-    ("old-audit-events", 400 * KIB, "100 audit events of version 0.1.0, until an upgrade has chained them"),
     ("vault", 128 * KIB, "64 KiB of entries, or one page of them"),
 ];
 

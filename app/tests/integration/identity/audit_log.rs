@@ -317,18 +317,6 @@ async fn store_that_something_else_has_filled_keeps_its_log() {
 }
 
 #[tokio::test]
-async fn import_can_be_repeated_after_a_crash() {
-    let app = TestApp::open().await;
-    let old = new_events(&app, Action::SignedIn, 600);
-    app.store.fail_after(10);
-    app.portal.audit.import(old.clone()).await.expect_err("an outage");
-    app.store.set_down(false);
-    app.portal.audit.import(old).await.expect("a store");
-    let verification = app.portal.admin.verify_audit_log().await.done();
-    assert_eq!((verification.events, verification.problems.len(), ids(&app).await.len()), (600, 0, 600));
-}
-
-#[tokio::test]
 async fn backup_includes_chained_and_pending_events() {
     let app = TestApp::open().await;
     email_account(&app).await;

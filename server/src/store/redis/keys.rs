@@ -27,17 +27,11 @@ const KINDS: [Kind; 5] = [Kind::Record, Kind::Count, Kind::Window, Kind::Log, Ki
 #[derive(Clone, Debug)]
 pub(super) struct KeyNames {
     prefix: Arc<str>,
-    /// What the keys of the job queue start with, including `prefix`.
-    queue: Arc<str>,
 }
 
 impl KeyNames {
     pub(super) fn new(prefix: &str) -> Self {
-        Self { prefix: prefix.into(), queue: format!("{prefix}{{{IDENTITY}}}:queue:").into() }
-    }
-
-    pub(super) fn with_queue_of_0_1_0(&self) -> Self {
-        Self { prefix: Arc::clone(&self.prefix), queue: format!("{}{{queue}}:", self.prefix).into() }
+        Self { prefix: prefix.into() }
     }
 
     pub(super) fn prefix(&self) -> &str {
@@ -91,7 +85,7 @@ impl KeyNames {
 
     /// Returns a Redis key in the job queue namespace.
     pub(super) fn queue(&self, name: &str) -> String {
-        format!("{}{name}", self.queue)
+        format!("{}{{{IDENTITY}}}:queue:{name}", self.prefix)
     }
 
     /// Returns the Redis key of the sorted set that schedules jobs with this priority.

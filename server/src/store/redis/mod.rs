@@ -96,13 +96,6 @@ impl RedisStore {
         Ok(store)
     }
 
-    /// Returns the same store with the job queue of version 0.1.0, so that the upgrade can lease and finish its jobs. That
-    /// queue has a hash tag of its own, so a commit of the returned store must not contain jobs.
-    #[must_use]
-    pub fn with_queue_of_0_1_0(&self) -> Self {
-        Self { names: self.names.with_queue_of_0_1_0(), ..self.clone() }
-    }
-
     /// Sends one command to the primary that has `key`. Commands share the first connection, so that those of
     /// concurrent requests are pipelined. Only those that wait for replicas, which blocks a connection, use the others.
     async fn send<T, F>(&self, key: &str, ack: Ack, command: impl Fn(Client) -> F) -> FredResult<T>

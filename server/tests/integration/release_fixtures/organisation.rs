@@ -1,22 +1,17 @@
-//! What the fixtures `0.1.0-embedded` and `0.1.0-redis` have besides accounts with factors.
+//! What the fixture `0.2.0-converted` has besides accounts with factors. Its records lack the fields that are new in
+//! 0.2.0. The local part of each address says what the account is for.
 //!
-//! Both have the same history, made with version 0.1.0. The local part of each address says what the account is for.
-//!
-//! 1. Accounts, groups, a role, hardware tokens, applications, invitations, API keys and a vault were made.
-//! 2. `earlier.backup` was written.
-//! 3. An account was disabled and one deleted, a passkey removed and one reported, an invitation revoked, an
+//! 1. With 0.1.0, accounts, groups, a role, hardware tokens, applications, invitations, API keys and a vault were made.
+//! 2. An account was disabled and one deleted, a passkey removed and one reported, an invitation revoked, an
 //!    application removed, an API key disabled, and a factor throttled.
-//! 4. The server was stopped. `backups/` has its scheduled backup and its journal.
-//! 5. `queued@example.org` was invited, whose email is still in the queue, and `postern.backup` was written.
-//!
-//! The keys in `dump.rdb` have no time to live, because Redis would compare it with the real time.
+//! 3. A day later, `postern upgrade` of 0.2.0 converted the store.
 
 use reqwest::Method;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use testkit::phone::Phone;
 
-use super::{Key, Portal, Source, text};
+use super::{Key, Portal, text};
 
 #[derive(Deserialize)]
 pub(super) struct Organisation {
@@ -28,7 +23,7 @@ pub(super) struct Organisation {
     report_link: String,
     api_keys: ApiKeys,
     api_user: ApiUser,
-    /// The number of events after step 5, which added one.
+    /// The number of events before the conversion.
     audit_events: usize,
 }
 
@@ -52,10 +47,10 @@ struct ApiUser {
 }
 
 impl Organisation {
-    /// Compares a running portal with the history, up to step 4.
-    pub(super) async fn verify(&self, portal: &Portal, source: Source, now: u64) {
+    /// Compares a running portal with the history.
+    pub(super) async fn verify(&self, portal: &Portal, now: u64) {
         self.verify_audit_log(portal);
-        self.verify_accounts(portal, source).await;
+        self.verify_accounts(portal).await;
         self.verify_revocations(portal).await;
         self.verify_api_keys_and_vault(portal, now).await;
         verify_invitations(portal).await;
@@ -66,17 +61,16 @@ impl Organisation {
         let upgrade = events.iter().find(|event| event["action"] == "store.upgraded").expect("an event");
         assert_eq!(upgrade["detail"], "from 0.1.0, whose audit log was intact");
         let old: Vec<_> = events.iter().filter(|event| text(&event["time"]).starts_with("2027-01-15")).collect();
-        // One event is ten days older, and that of step 5 is not in the journal.
-        assert!(old.len() >= self.audit_events - 2, "{} events", old.len());
+        // One event is ten days older.
+        assert!(old.len() >= self.audit_events - 1, "{} events", old.len());
         assert!(old.iter().any(|event| event["action"] == "account.deleted" && event["subject"] == "deleted"));
     }
 
-    async fn verify_accounts(&self, portal: &Portal, source: Source) {
-        let is_restored = source == Source::Backup;
+    async fn verify_accounts(&self, portal: &Portal) {
         let grace = show(portal, "totp");
         assert_eq!(grace["display_name"], "Grace Hopper");
         assert_eq!(grace["groups"], json!(["finance", "staff"]));
-        assert_eq!(grace["app_passwords"], usize::from(!is_restored));
+        assert_eq!(grace["app_passwords"], 1);
         assert_eq!(show(portal, "married")["former_addresses"], json!(["maiden@example.org"]));
         assert_eq!(show(portal, "married")["user_name"], "maiden");
         assert_eq!(show(portal, "email-code")["unconfirmed_tokens"], json!(["TK3"]));
@@ -90,7 +84,7 @@ impl Organisation {
         assert!(list(&admin["factors"]).iter().any(|factor| factor["confirmed_for_role"] == true));
         let mut browser = portal.browser();
         let request = browser.request(Method::GET, "/api/v1/admin/accounts").bearer_auth(&self.admin_token);
-        assert_eq!(browser.send(request).await.status, if is_restored { 401 } else { 200 });
+        assert_eq!(browser.send(request).await.status, 200);
         assert!(browser.open(&self.report_link).await.has_form("/forms/not-me"));
     }
 
@@ -145,7 +139,7 @@ async fn verify_invitations(portal: &Portal) {
     assert_eq!(ida["groups"], json!(["staff"]));
 }
 
-pub(super) fn audit_events(portal: &Portal) -> Vec<Value> {
+fn audit_events(portal: &Portal) -> Vec<Value> {
     let lines = String::from_utf8(portal.run(&["audit", "export"])).expect("UTF-8");
     lines.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
