@@ -62,9 +62,9 @@ impl Backend {
     ///
     /// The embedded store is still current when its disk is full, so the request goes on. A Redis primary that refuses
     /// the write may have been replaced and miss later revocations, so the request fails.
-    pub(crate) fn check_last_use_write<T>(&self, written: Result<T, InternalError>) -> Result<(), InternalError> {
+    pub(crate) fn check_last_use_write(&self, written: Result<(), InternalError>) -> Result<(), InternalError> {
         if self.settings.is_store_shared {
-            return written.map(drop);
+            return written;
         }
         metrics::best_effort("last use", written);
         Ok(())

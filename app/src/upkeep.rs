@@ -90,7 +90,7 @@ impl Upkeep {
         let mut tx = self.backend.begin();
         while let Some(user) = tx.get(&tables::user(id)).await? {
             self.clients.suspend_keys(&mut tx, id, &user, Suspension::Reported(since)).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }
@@ -106,7 +106,7 @@ impl Upkeep {
             let event = self.audit.event(Action::InvitationRevoked, Actor::SYSTEM, None).about(id, &edit.user);
             edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event });
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }
@@ -159,9 +159,11 @@ impl Upkeep {
         let since = match (self.backend.settings.unused_account_ttl, began) {
             (Some(period), Some(began)) if began + period <= now => now - period,
             (Some(_), None) => {
-                return self.backend.records.write(&key, Expect::Absent, &now, None, now).await.map(drop);
+                // After a conflict, another instance has begun the period.
+                self.backend.records.write(&key, Expect::Absent, &now, None, now).await?.ignore_conflict();
+                return Ok(());
             }
-            (None, Some(_)) => return Ok(self.backend.store.delete(&key, Expect::Anything, now).await.map(drop)?),
+            (None, Some(_)) => return Ok(self.backend.store.remove(&key, now).await.map(drop)?),
             _ => return Ok(()),
         };
         for id in self.people.absent_since(since).await? {
@@ -179,7 +181,7 @@ impl Upkeep {
         {
             let event = self.audit.event(Action::AccountDeleted, Actor::SYSTEM, None).detail("unused");
             self.deletion.stage(&mut tx, edit, DeletionReason::Unused, event).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }

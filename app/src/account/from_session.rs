@@ -65,7 +65,7 @@ impl Accounts {
             convert_to_account(&mut edit.user, account, &signed_in_context, device, selected, now);
             edit.effects.record(&edit.user, &signed_in_context, &email_code::KIND, &AccountChange::Created)?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break address;
             }
         };

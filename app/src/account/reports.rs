@@ -95,7 +95,7 @@ impl Reports {
             self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
             self.record_report(&mut edit, context, &ticket, &effects)?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break effects;
             }
         };
@@ -173,7 +173,7 @@ impl Reports {
             edit.restore_address(former, &owner)?;
             edit.effects.log(&edit.user, &owner, &EMAIL, EventKind::AddressRestored)?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(None);
             }
         }

@@ -234,7 +234,7 @@ impl Accounts {
             self.users.release_address(&mut tx, &address, Some(edit.id)).await?;
             edit.effects.record(&edit.user, context, &EMAIL, &AccountChange::AddressReleased(address.masked()))?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -286,7 +286,7 @@ impl Accounts {
             edit.effects.notify(&edit.user, context, &AccountChange::Deleted)?;
             let event = self.users.session_event(Action::AccountDeleted, &edit.user, context);
             self.deletion.stage(&mut tx, edit, DeletionReason::Requested { releases_address }, event).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 log(context, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }

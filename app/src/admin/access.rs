@@ -255,7 +255,7 @@ impl AdminService {
             let change = AccountChange::AdminTokenCreated(name.clone());
             edit.effects.record(&edit.user, context, &email_code::KIND, &change)?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(value.to_text());
             }
         }

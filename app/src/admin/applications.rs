@@ -192,7 +192,7 @@ impl AdminService {
             let stored = self.check_application(&catalog, &application, None)?;
             let event = self.application_event(Action::ApplicationRegistered, &application);
             self.stage_application(&mut tx, &stored, event).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(self.credentials(&catalog, &application, secret));
             }
         }
@@ -274,7 +274,7 @@ impl AdminService {
             }
             let event = self.application_event(Action::ApplicationChanged, &changed);
             self.stage_application(&mut tx, &stored, event.detail(changed_settings(current, &changed))).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(change);
             }
         }
@@ -336,7 +336,7 @@ impl AdminService {
             let outcome = change(&mut changed.connection)?;
             let event = self.application_event(action, &changed);
             self.stage_application(&mut tx, &with_group_ids(&catalog, &changed)?, event).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok((changed, outcome));
             }
         }
@@ -355,7 +355,7 @@ impl AdminService {
             let application = find_stored(&catalog, application)?;
             self.registry.delete_application(&mut tx, &application.id)?;
             self.audit.stage(&mut tx, self.application_event(Action::ApplicationRemoved, application))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -7,7 +7,7 @@ use postern_core::engine::InternalError;
 use postern_core::metrics;
 use postern_core::model::Permission::{ReadAccounts, SupportAccounts};
 use postern_core::model::{Email, EmailAddress, SessionHandle, Timestamp};
-use postern_core::port::{Count, Expect, Mailer, Window};
+use postern_core::port::{Count, Mailer, Window};
 
 use super::error::{AdminRefusal, Result};
 use super::inspect::AccountQuery;
@@ -114,14 +114,14 @@ impl AdminService {
         loop {
             self.authorise_again(&mut tx).await?;
             self.audit.stage(&mut tx, event.clone())?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
     }
 
     async fn record_passed_test(&self, now: Timestamp) -> Result<(), InternalError> {
-        self.backend.records.write(&tables::email_tested(), Expect::Anything, &now, None, now).await?;
+        self.backend.records.put(&tables::email_tested(), &now, None, now).await?;
         self.emails.record_sent().await
     }
 }

@@ -146,7 +146,7 @@ impl AdminService {
             self.authorise_again(&mut tx).await?;
             let catalog = self.registry.read(&mut tx).await?;
             self.stage_new_group(&mut tx, catalog.groups(), &group)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(self.describe_group(&group, 0, &applications_by_group(&catalog)));
             }
         }
@@ -176,7 +176,7 @@ impl AdminService {
             let before = self.group_view(&catalog, current).await?;
             self.registry.put_group(&mut tx, &changed)?;
             self.audit.stage(&mut tx, self.event(Action::GroupChanged).detail(detail))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(GroupView { name: changed.name.into(), description: changed.description, ..before });
             }
         }
@@ -200,7 +200,7 @@ impl AdminService {
             }
             self.registry.delete_group(&mut tx, group.id)?;
             self.audit.stage(&mut tx, self.event(Action::GroupDeleted).detail(&group.name))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(view);
             }
         }
@@ -247,7 +247,7 @@ impl AdminService {
                 record_change(&mut edit, self.event(action).detail(&group.name).into())?;
             }
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(!created.is_empty());
             }
         }

@@ -178,7 +178,11 @@ impl AdminService {
         tx.put(&seed_key, &serial, None)?;
         self.audit.stage(&mut tx, self.event(Action::HardwareTokenImported).detail(&serial))?;
         tx.put(&key, &InventoryRecord { serial, state, was_used: false, user: None }, None)?;
-        if is_seed_free && is_serial_free && tx.commit().await? { Ok(()) } else { Err(InternalError::Contended) }
+        if is_seed_free && is_serial_free && tx.commit().await?.is_done() {
+            Ok(())
+        } else {
+            Err(InternalError::Contended)
+        }
     }
 
     /// Assigns a token to an account, whose owner then confirms it, or with `None` to nobody. Whoever had it loses the
@@ -240,7 +244,7 @@ impl AdminService {
             // Read again, because taking the token back has updated its state.
             let record = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
             tx.put(&key, &InventoryRecord { user: target, ..record }, None)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -293,7 +297,7 @@ impl AdminService {
             }
             tx.delete(&key);
             self.audit.stage(&mut tx, self.event(Action::HardwareTokenDeleted).detail(serial))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -233,7 +233,7 @@ impl AdminService {
                 self.count_email_to(address).await?;
             }
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(sent);
             }
         }
@@ -255,7 +255,7 @@ impl AdminService {
             }
             self.users.revoke_invitation(&mut tx, &mut edit).await?;
             self.save(&mut tx, edit, self.event(Action::InvitationRevoked).address(address).into()).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -290,7 +290,7 @@ impl AdminService {
             if !tx.is_retry() {
                 self.count_email_to(&invitee.address).await?;
             }
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(staged);
             }
         }

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use postern_core::engine::{InternalError, Result};
 use postern_core::model::Network;
-use postern_core::port::Expect;
 
 use super::service::AdminService;
 use super::tables::{self, LogFilter};
@@ -26,7 +25,7 @@ impl AdminService {
         let now = self.backend.now();
         let record = LogFilter { filter: filter.to_owned(), set_at: now };
         let records = &self.backend.records;
-        records.write(&tables::log_filter(), Expect::Anything, &record, Some(now + TTL), now).await?;
+        records.put(&tables::log_filter(), &record, Some(now + TTL), now).await?;
         Ok(())
     }
 

@@ -2,7 +2,6 @@
 
 use postern_core::model::Permission::{ManageAccounts, ReadAccounts};
 use postern_core::model::{Timestamp, UserId};
-use postern_core::port::Expect;
 use postern_core::rules::level;
 
 use super::error::Result;
@@ -61,7 +60,7 @@ impl AdminService {
     pub(super) async fn hide_checklist(&self) -> Result<()> {
         self.require(ManageAccounts)?;
         let now = self.backend.now();
-        self.backend.records.write(&tables::checklist_hidden(), Expect::Anything, &(), None, now).await?;
+        self.backend.records.put(&tables::checklist_hidden(), &(), None, now).await?;
         Ok(())
     }
 

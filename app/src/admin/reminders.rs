@@ -73,7 +73,7 @@ impl AdminService {
             stage_queued_email(&mut tx, id, &email)?;
             self.emails.stage(&mut tx, email)?;
             self.save(&mut tx, edit, event.into()).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

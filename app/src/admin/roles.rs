@@ -39,7 +39,7 @@ impl AdminService {
                 self.confirm_key(&mut edit, fingerprint)?;
             }
             self.save(&mut tx, edit, self.notified_change(AccountChange::RoleChanged(Some(role)))).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -61,7 +61,7 @@ impl AdminService {
             account.changes.withdraw_all(tx.now);
             let event = self.event(Action::RoleRevoked).detail(grant.role.name());
             self.save(&mut tx, edit, Change { event, notification: Some(AccountChange::RoleChanged(None)) }).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -203,7 +203,7 @@ impl AdminService {
             // A lockout would block enrolling a replacement factor.
             self.reset_attempts(&mut edit);
             self.save(&mut tx, edit, self.notified_change(AccountChange::RecoveryLinkIssued)).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break link;
             }
         };
@@ -252,7 +252,7 @@ impl AdminService {
             }
             let Change { event, notification } = self.notified_change(AccountChange::AddressChanged(new.masked()));
             self.save(&mut tx, edit, Change { event: event.address(new), notification }).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -269,7 +269,7 @@ impl AdminService {
         loop {
             self.users.release_address(&mut tx, address, None).await?;
             self.audit.stage(&mut tx, self.event(Action::AddressReleased).address(address))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -343,7 +343,7 @@ impl AdminService {
             assurance::disable(&mut edit.user, tx.now);
             self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
             self.save(&mut tx, edit, self.event(Action::AccountDisabled).into()).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -369,7 +369,7 @@ impl AdminService {
             }
             self.resume_if_enabled(&mut tx, &edit).await?;
             self.save(&mut tx, edit, self.event(Action::AccountEnabled).into()).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -406,7 +406,7 @@ impl AdminService {
             edit.effects.notify_of_operator(&edit.user, &AccountChange::Deleted)?;
             let reason = DeletionReason::Requested { releases_address: false };
             self.deletion.stage(&mut tx, edit, reason, self.event(Action::AccountDeleted)).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -489,7 +489,7 @@ impl AdminService {
             let mut edit = self.edit(&mut tx, id).await?;
             let change = change(&mut edit)?;
             self.save(&mut tx, edit, change).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -77,8 +77,7 @@ impl Monitor {
             for (id, at) in batch {
                 tx.put(&tables::last_request(id), at, Some(*at + REQUEST_RETENTION))?;
             }
-            // Without a condition there is no conflict.
-            tx.commit().await?;
+            tx.commit_once().await?;
         }
         let requests = &mut self.state().requests;
         for (id, at) in noted {

@@ -187,7 +187,8 @@ impl Registry {
                 self.audit.stage(&mut tx, event.application(AuditedApplication { id: Some(id), name }))?;
             }
             tx.put(&key, &audited, None)?;
-            tx.commit().await?;
+            // Either way, the next round reads what is left to audit.
+            tx.commit().await?.ignore_conflict();
         }
     }
 

@@ -63,11 +63,11 @@ impl AuditLog {
         let count = events.len();
         let unlogged = Unlogged { chained_at: now, additions: self.append(&mut tx, events).await? };
         tx.put(&key, &unlogged, Some(now + UNLOGGED_TTL))?;
-        if !tx.commit().await? {
+        if tx.commit().await?.is_conflict() {
             return Ok(None);
         }
         unlogged.additions.iter().for_each(log);
-        self.backend.store.delete(&key, Expect::Anything, now).await?;
+        self.backend.store.remove(&key, now).await?;
         Ok(Some(count))
     }
 
@@ -82,7 +82,7 @@ impl AuditLog {
             let Ok(unlogged) = self.backend.records.open(&key, &record.value) else { continue };
             if unlogged.chained_at + LOGGING_PERIOD <= now {
                 unlogged.additions.iter().for_each(log);
-                self.backend.store.delete(&key, Expect::Anything, now).await?;
+                self.backend.store.remove(&key, now).await?;
             }
         }
         Ok(())

@@ -63,7 +63,12 @@ impl AuditLog {
     /// Fails if the store is unavailable.
     pub async fn begin(&self) -> Result<(), InternalError> {
         let now = self.backend.now();
-        self.backend.records.write(&tables::head(), Expect::Absent, &Head::default(), None, now).await?;
+        // After a conflict, there is a log already.
+        self.backend
+            .records
+            .write(&tables::head(), Expect::Absent, &Head::default(), None, now)
+            .await?
+            .ignore_conflict();
         Ok(())
     }
 
@@ -116,14 +121,13 @@ impl AuditLog {
     /// # Errors
     /// Fails if the store is unavailable. Some of the events may have been recorded then.
     pub async fn record_all(&self, events: Vec<AuditEvent>) -> Result<(), InternalError> {
-        let mut tx = Transaction::new(&self.backend.records, self.backend.now());
         let mut events = events.into_iter();
         while events.len() > 0 {
+            let mut tx = self.backend.begin();
             for event in events.by_ref().take(EVENTS_PER_COMMIT) {
                 self.stage(&mut tx, event)?;
             }
-            // Without conditions, there is no conflict.
-            tx.commit().await?;
+            tx.commit_once().await?;
         }
         Ok(())
     }

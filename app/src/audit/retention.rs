@@ -185,12 +185,13 @@ impl AuditLog {
             tx.put(&key, &head, None)?;
             self.stage(&mut tx, event.detail(detail))?;
             match tx.commit().await {
-                Ok(_) => {}
+                // Either way, the next round reads what is left to drop.
+                Ok(outcome) => outcome.ignore_conflict(),
                 Err(InternalError::Store(_)) if limit.is_store_full && !keys.is_empty() => {
                     // A full Redis accepts only deletions. A later round writes the head, once there is room.
                     tracing::warn!(class = class.name(), events = count, "dropping audit events from a full store");
                     delete(&mut tx);
-                    if tx.commit().await? {
+                    if tx.commit().await?.is_done() {
                         self.remember_drops(&head);
                     }
                 }

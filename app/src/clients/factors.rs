@@ -320,11 +320,11 @@ impl Caller {
             }
             if !others.is_empty() {
                 user_record.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
-                if user.save(&update, &user_record).await?.is_some() {
+                if user.save(&update, &user_record).await?.is_done() {
                     user.release_credentials(&removed).await;
                     return Ok(());
                 }
-            } else if user.try_remove(&update, &user_record).await? {
+            } else if user.try_remove(&update, &user_record).await?.is_done() {
                 return Ok(());
             }
         }

@@ -95,7 +95,7 @@ impl Clients {
             self.users.save(&mut tx, edit).await?;
             slot.put(&mut tx, &client)?;
             self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, &actor, Some(context.network), &client))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 let by = context.network.to_string();
                 tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
                 return Ok(());
@@ -128,7 +128,7 @@ impl Clients {
             client.suspended_by = None;
             slot.put(&mut tx, &client)?;
             self.audit.stage(&mut tx, self.event(Action::ApiKeyResumed, operator, None, &client))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 let by = "operator";
                 tracing::info!(target: "postern::auth", client = %client.id, result = "resumed", by, "client");
                 return Ok(());

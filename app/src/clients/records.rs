@@ -7,7 +7,7 @@ use postern_core::engine::{InternalError, RecordKey, Records, Transaction};
 use postern_core::factor::Factors;
 use postern_core::metrics;
 use postern_core::model::{Client, Network, Timestamp, Usage};
-use postern_core::port::{Expect, Key, LogEntry, Revision, Tally};
+use postern_core::port::{Expect, Key, LogEntry, Revision, Tally, WriteOutcome};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
 use postern_core::rules::throttle::ThrottleState;
 use postern_core::seal::{LookupKey, Sealer};
@@ -25,7 +25,7 @@ const MAX_THROTTLED: usize = 100;
 /// Scans the store and deletes every record called `name`.
 pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
     for slot in backend.store.slots(name, backend.now()).await? {
-        backend.store.delete(&tables::scanned(&slot, name), Expect::Anything, backend.now()).await?;
+        backend.store.remove(&tables::scanned(&slot, name), backend.now()).await?;
     }
     Ok(())
 }
@@ -47,11 +47,11 @@ impl ClientSlot {
         self.backend.records.load(&self.key, self.backend.now()).await
     }
 
-    /// Writes the client. Returns `false` on a conflict.
-    pub async fn write(&self, client: &Client, expect: Expect) -> Result<bool, InternalError> {
+    /// Writes the client if `expect` is met.
+    pub async fn write(&self, client: &Client, expect: Expect) -> Result<WriteOutcome, InternalError> {
         let records = &self.backend.records;
         let now = self.backend.now();
-        Ok(records.write(&self.key, expect, client, expires_at(client), now).await?.is_some())
+        records.write(&self.key, expect, client, expires_at(client), now).await
     }
 
     /// Changes the client by compare-and-set. Returns `None` if it does not exist.
@@ -59,7 +59,7 @@ impl ClientSlot {
         let mut update = self.backend.records.update(&self.key, self.backend.now());
         while let Some(mut client) = update.load().await? {
             let result = change(&mut client)?;
-            if update.write(&client, expires_at(&client)).await?.is_some() {
+            if update.write(&client, expires_at(&client)).await?.is_done() {
                 return Ok(Some(result));
             }
         }

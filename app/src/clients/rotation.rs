@@ -19,7 +19,7 @@ use postern_core::model::{
     Client, ClientId, ClientOptions, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
     TransferState, User,
 };
-use postern_core::port::{Expect, Revision};
+use postern_core::port::{Expect, Revision, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
@@ -138,7 +138,7 @@ async fn begin(
         source.incoming = None;
         from.slot.put(&mut tx, &source)?;
         audit.stage(&mut tx, event.clone())?;
-        if tx.commit().await? {
+        if tx.commit().await?.is_done() {
             return Ok(NextStep::MoveUsers);
         }
     }
@@ -161,7 +161,7 @@ async fn finish(from: &Caller, to: &Caller) -> Result<()> {
         {
             to.slot.put(&mut tx, &target)?;
         }
-        if tx.commit().await? {
+        if tx.commit().await?.is_done() {
             return Ok(());
         }
     }
@@ -228,7 +228,7 @@ impl Caller {
                 if let Some((mut client, revision)) = self.slot.load().await?
                     && client.incoming.take_if(|current| *current == *marker).is_some()
                 {
-                    self.slot.write(&client, Expect::Revision(revision)).await?;
+                    self.slot.write(&client, Expect::Revision(revision)).await?.ignore_conflict();
                 }
             }
         }
@@ -300,7 +300,7 @@ impl Transfer<'_> {
             copy_attempts(old, &new).await?;
         }
         let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
-        let is_written = new.write(&user_record, expect).await?.is_some();
+        let is_written = new.write(&user_record, expect).await?.is_done();
         if self.is_rollback && !is_written {
             return Err(InternalError::Contended.into());
         }
@@ -312,8 +312,8 @@ impl Transfer<'_> {
         }
 
         // Another request may have deleted the record. If it still exists, a rollback has unfrozen it.
-        let is_deleted = store.delete(&old.key, Expect::Revision(revision), now).await?;
-        if !is_deleted && store.load(&old.key, now).await?.is_some() {
+        let deletion = store.delete(&old.key, Expect::Revision(revision), now).await?;
+        if deletion.is_conflict() && store.load(&old.key, now).await?.is_some() {
             return Err(InternalError::Contended.into());
         }
         store.reset_attempts(&old.attempts()).await?;
@@ -333,7 +333,7 @@ async fn set_frozen(user: &ClientUser<'_>, is_frozen: bool) -> Result<Option<(Us
             Some(current) if *current == state => return Ok(Some((user_record, revision))),
             Some(current) => current.clone_from(&state),
         }
-        if let Some(revision) = user.write(&user_record, Expect::Revision(revision)).await? {
+        if let WriteOutcome::Done(revision) = user.write(&user_record, Expect::Revision(revision)).await? {
             return Ok(Some((user_record, revision)));
         }
     }

@@ -13,7 +13,7 @@ use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, DisplayAddress, EmailAddress, Network, Refusal,
     Secret, SessionContext, SessionHandle, Timestamp, Usage,
 };
-use postern_core::port::{Count, Expect, Lane, Revision, Window};
+use postern_core::port::{Count, Expect, Lane, Revision, Window, WriteOutcome};
 use postern_core::rules::limits::API_KEY_ACTIVATION_PERIOD;
 use postern_core::rules::step_up;
 use serde::{Deserialize, Serialize};
@@ -149,7 +149,10 @@ impl Clients {
         }
         self.emails.count_send(address, network, now).await?;
         let client = Client { issuer: self.upcoming_issuer(address).await?, ..self.new_client(address) };
-        self.slot(client.key.as_str()).write(&client, Expect::Absent).await?;
+        if self.slot(client.key.as_str()).write(&client, Expect::Absent).await?.is_conflict() {
+            return Err(InternalError::Contended.into());
+        }
+
         tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
         Ok(client)
     }
@@ -177,7 +180,7 @@ impl Clients {
                 return Err(ClientRefusal::InvalidCredentials.into());
             }
             self.stage_activation(&mut tx, client.clone(), operator, Network::LOCAL).await?;
-            if dry_run || tx.commit().await? {
+            if dry_run || tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -232,7 +235,7 @@ impl Clients {
             let id = client.id;
             let secret = self.add_secret(&mut client, is_from_ui);
             self.stage_activation(&mut tx, client, &Actor::ANONYMOUS, network).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 tracing::info!(target: "postern::auth", client = %id, result = "activated", %network, "client");
                 return Ok(secret);
             }
@@ -292,7 +295,8 @@ impl Clients {
         if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
             caller.client.last_used_at = Some(now);
             // After a conflict, the other request has updated `last_used_at`.
-            self.backend.check_last_use_write(caller.slot.write(&caller.client, Expect::Revision(revision)).await)?;
+            let written = caller.slot.write(&caller.client, Expect::Revision(revision)).await;
+            self.backend.check_last_use_write(written.map(WriteOutcome::ignore_conflict))?;
         }
         caller.load_source().await?;
         Ok(caller)
@@ -472,7 +476,7 @@ impl Clients {
         loop {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
             self.stage_disabling(&mut tx, &mut client, actor, network)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 let by = network.map_or_else(|| "operator".to_owned(), |network| network.to_string());
                 tracing::info!(target: "postern::auth", client = %client.id, result = "disabled", by, "client");
                 return Ok(());
@@ -508,7 +512,7 @@ impl Clients {
             let mut client = tx.get(&slot.key).await?.ok_or(ClientRefusal::UnknownApiKey)?;
             rotation::ensure_not_target(&self.backend, &mut tx, &client).await?;
             self.stage_disabling(&mut tx, &mut client, operator, None)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break client;
             }
         };
@@ -523,7 +527,7 @@ impl Clients {
             tx.delete(&slot.key);
             self.remove_from_owner(&mut tx, &client).await?;
             self.audit.stage(&mut tx, self.event(Action::ApiKeyDeleted, operator, None, &client))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }

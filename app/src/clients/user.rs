@@ -12,7 +12,7 @@ use postern_core::factor::Factors;
 use postern_core::factor::security_key::{AppId, State, usable_credentials};
 use postern_core::metrics;
 use postern_core::model::{FactorRecord, Refusal, Subject, SubjectId, Timestamp, TransferState, User};
-use postern_core::port::{Expect, Key, Revision};
+use postern_core::port::{Expect, Key, WriteOutcome};
 use postern_core::rules::limits;
 use postern_core::rules::throttle::Policy;
 
@@ -111,13 +111,13 @@ impl<'a> ClientUser<'a> {
         Ok(usable_credentials(&self.load(&mut self.update()).await?)?)
     }
 
-    /// Writes the record. Returns `None` if it has changed since `update` loaded it.
-    pub async fn save(&self, update: &Update<'_, User>, user_record: &User) -> Result<Option<Revision>, InternalError> {
+    /// Writes the record, unless it has changed since `update` loaded it.
+    pub async fn save(&self, update: &Update<'_, User>, user_record: &User) -> Result<WriteOutcome, InternalError> {
         update.write(user_record, self.expires_at(user_record, self.caller.now())).await
     }
 
-    /// Writes the record. Returns `None` unless `expect` is met.
-    pub async fn write(&self, user_record: &User, expect: Expect) -> Result<Option<Revision>, InternalError> {
+    /// Writes the record if `expect` is met.
+    pub async fn write(&self, user_record: &User, expect: Expect) -> Result<WriteOutcome, InternalError> {
         let now = self.caller.now();
         self.records().write(&self.key, expect, user_record, self.expires_at(user_record, now), now).await
     }
@@ -128,7 +128,7 @@ impl<'a> ClientUser<'a> {
         loop {
             let mut user_record = self.load(&mut update).await?;
             let result = change(&mut user_record)?;
-            if self.save(&update, &user_record).await?.is_some() {
+            if self.save(&update, &user_record).await?.is_done() {
                 return Ok(result);
             }
         }
@@ -137,10 +137,13 @@ impl<'a> ClientUser<'a> {
     /// Creates the user record, or fails with [`InternalError::Contended`] if it exists. Undoes the write if a key
     /// rotation started mid-request, since the rotation could miss the new user.
     pub async fn create(&self, user_record: &User) -> Result<()> {
-        self.save(&self.update(), user_record).await?.ok_or(InternalError::Contended)?;
+        if self.write(user_record, Expect::Absent).await?.is_conflict() {
+            return Err(InternalError::Contended.into());
+        }
+
         let client = self.caller.slot.load().await?;
         if client.is_none_or(|(client, _)| client.rotated.is_some() || client.disabled_at.is_some()) {
-            self.records().store.delete(&self.key, Expect::Anything, self.caller.now()).await?;
+            self.records().store.remove(&self.key, self.caller.now()).await?;
             return Err(ClientRefusal::InvalidCredentials.into());
         }
         Ok(())
@@ -150,23 +153,23 @@ impl<'a> ClientUser<'a> {
         let mut update = self.update();
         loop {
             let user_record = self.load(&mut update).await?;
-            if self.try_remove(&update, &user_record).await? {
+            if self.try_remove(&update, &user_record).await?.is_done() {
                 return Ok(());
             }
         }
     }
 
-    /// Deletes the user, their attempt counter and their index entries. Returns `false` on a write conflict. Leaves a
+    /// Deletes the user, their attempt counter and their index entries, unless the record has changed. Leaves a
     /// tombstone during key rotation, so that a concurrent migration cannot resurrect the user.
-    pub async fn try_remove(&self, update: &Update<'_, User>, user_record: &User) -> Result<bool> {
+    pub async fn try_remove(&self, update: &Update<'_, User>, user_record: &User) -> Result<WriteOutcome<()>> {
         let is_removed = match (&self.caller.source, &user_record.subject) {
             (Some(_), Some(subject)) => {
                 let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
                 let tombstone = User { subject, ..User::default() };
                 let now = self.caller.now();
-                update.write(&tombstone, Some(now + TOMBSTONE_TTL)).await?.is_some()
+                update.write(&tombstone, Some(now + TOMBSTONE_TTL)).await?.is_done()
             }
-            _ => update.delete().await?,
+            _ => update.delete().await?.is_done(),
         };
         if is_removed {
             metrics::best_effort("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
@@ -175,7 +178,7 @@ impl<'a> ClientUser<'a> {
                 self.caller.slot.record_usage(self.kind.counter(), -1).await;
             }
         }
-        Ok(is_removed)
+        Ok(WriteOutcome::done_if(is_removed))
     }
 
     /// Reserves a credential. Fails with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
@@ -196,7 +199,7 @@ impl<'a> ClientUser<'a> {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
             let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
-            if update.write(&entry, None).await?.is_some() {
+            if update.write(&entry, None).await?.is_done() {
                 return Ok(());
             }
         }
@@ -208,8 +211,10 @@ impl<'a> ClientUser<'a> {
             let key = index_key(self.caller, credential);
             let mut update = self.records().update(&key, self.caller.now());
             let released = match update.load().await {
-                Ok(Some(entry)) if entry.slot == self.key.slot() => update.delete().await,
-                other => other.map(|_| false),
+                Ok(Some(entry)) if entry.slot == self.key.slot() => {
+                    update.delete().await.map(WriteOutcome::ignore_conflict)
+                }
+                other => other.map(drop),
             };
             metrics::best_effort("release credential", released);
         }
@@ -220,8 +225,8 @@ impl<'a> ClientUser<'a> {
         let key = index_key(self.caller, credential);
         let now = self.caller.now();
         let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
-        self.records().write(&key, Expect::Anything, &entry, None, now).await?;
-        self.records().store.delete(&index_key(from, credential), Expect::Anything, now).await?;
+        self.records().put(&key, &entry, None, now).await?;
+        self.records().store.remove(&index_key(from, credential), now).await?;
         Ok(())
     }
 }

@@ -63,7 +63,7 @@ impl ActiveRun {
             tx.put(&tables::history(), &history, None)?;
             let lease = Lease { run: id, progress: progress.clone() };
             tx.put(&tables::lease(), &lease, Some(started_at + LEASE_DURATION))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(Some(Self {
                     backend: Arc::clone(backend),
                     connection: Arc::clone(connection),
@@ -117,7 +117,7 @@ impl ActiveRun {
             self.check_lease(&mut tx).await?;
             let lease = Lease { run: self.id, progress: self.progress.borrow().clone() };
             tx.put(&tables::lease(), &lease, Some(tx.now + LEASE_DURATION))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -157,7 +157,7 @@ impl ActiveRun {
             }
             tx.put(&tables::history(), &history, None)?;
             tx.delete(&tables::lease());
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(run);
             }
         }

@@ -17,7 +17,7 @@ use postern_core::engine::{InternalError, Result, Transaction};
 use postern_core::factor::email_code::address_of;
 use postern_core::metrics;
 use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, Refusal, SendLimit, Timestamp};
-use postern_core::port::{Count, Expect, Key, Lane, LeasedJob, NewJob, Window};
+use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
@@ -216,7 +216,7 @@ impl EmailQueue {
                 (earlier, later) => earlier.or_else(|| later.clone()),
             };
             tx.put(&key, &digest, Some(expires_at))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -362,7 +362,7 @@ impl EmailQueue {
         let now = self.backend.now();
         if last_sent_at.is_none_or(|at| now < at || at + LAST_SENT_PRECISION <= now) {
             let expires_at = Some(now + LAST_SENT_LIFETIME);
-            self.backend.records.write(&tables::last_sent(), Expect::Anything, &now, expires_at, now).await?;
+            self.backend.records.put(&tables::last_sent(), &now, expires_at, now).await?;
         }
         Ok(())
     }

@@ -271,7 +271,10 @@ impl Gate {
         tx.expect(&tables::user(value.user), Expect::Revision(revision));
         let edit = self.users.edit_of(value.user, user, tx.now);
         self.users.save_without_refusal(&mut tx, edit).await?;
-        tx.commit().await.map(drop)
+
+        // After a conflict, a later request records its use.
+        tx.commit().await?.ignore_conflict();
+        Ok(())
     }
 }
 

@@ -8,7 +8,6 @@ use data_encoding::BASE64URL_NOPAD;
 use http::HeaderMap;
 use postern_core::engine::{InternalError, RecordKey};
 use postern_core::model::Session;
-use postern_core::port::Expect;
 use postern_core::rules::gate::Target;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -82,7 +81,7 @@ impl Tokens {
         let records = &self.backend.records;
         let key = tables::code(&self.backend.lookup, &code);
         let grant = Grant { nonce, pass, return_to: target.to_string() };
-        records.write(&key, Expect::Absent, &grant, Some(now + CODE_TTL), now).await?;
+        records.create(&key, &grant, Some(now + CODE_TTL), now).await?;
         Ok(target.clone().with_path(&format!("{CODE_PATH}{code}")).with_https().to_string())
     }
 

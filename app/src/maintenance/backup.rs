@@ -148,6 +148,7 @@ pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), OpenErro
     let Some(found) = found else { return Ok(()) };
 
     let stamp = Write::new(key, Expect::Revision(found.revision), STORE_VERSION.to_string().into_bytes(), None);
-    store.write(stamp, now).await?;
+    // After a conflict, another command has already replaced the stamp.
+    store.write(stamp, now).await?.ignore_conflict();
     Ok(())
 }

@@ -47,8 +47,7 @@ impl Certificates {
         let mut tx = Transaction::new(&self.backend.records, now);
         tx.put(&tables::certificate(), certificate, None)?;
         tx.put(&tables::order_lease(), &now, Some(now + cooldown))?;
-        // Nothing was read, so there is no conflict.
-        tx.commit().await.map(drop)
+        tx.commit_once().await
     }
 
     /// Returns the account at a certificate authority, if there is one.
@@ -82,7 +81,7 @@ impl Certificates {
             Some((started_at, revision)) if started_at > now + CLOCK_SKEW => Expect::Revision(revision),
             Some(_) => return Ok(false),
         };
-        Ok(records.write(&key, expect, &now, Some(now + ttl), now).await?.is_some())
+        Ok(records.write(&key, expect, &now, Some(now + ttl), now).await?.is_done())
     }
 
     /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
@@ -119,7 +118,7 @@ impl Certificates {
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
         let expires_at = ttl.map(|ttl| now + ttl);
-        self.backend.records.write(key, Expect::Anything, value, expires_at, now).await?;
+        self.backend.records.put(key, value, expires_at, now).await?;
         Ok(())
     }
 }

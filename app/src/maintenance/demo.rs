@@ -29,7 +29,7 @@ pub(super) async fn write_portal_marker(backend: &Backend) -> Result<(), Interna
             return Ok(());
         }
         tx.put(&tables::portal_marker(), &(), None)?;
-        if tx.commit().await? {
+        if tx.commit().await?.is_done() {
             return Ok(());
         }
     }

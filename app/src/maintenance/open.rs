@@ -72,7 +72,10 @@ async fn open_secret(
     if !sealer.is_newest(&value) {
         value = seal(&plaintext);
         // A conflict means that another instance has already re-encrypted the record.
-        store.write(Write::new(key.clone(), Expect::Revision(revision), value.clone(), None), now).await?;
+        store
+            .write(Write::new(key.clone(), Expect::Revision(revision), value.clone(), None), now)
+            .await?
+            .ignore_conflict();
     }
     Ok(((key, value), plaintext))
 }
@@ -92,7 +95,7 @@ async fn load_or_create(
         if let Some(stored) = store.load(key, now).await? {
             return Ok(stored);
         }
-        store.write(Write::new(key.clone(), Expect::Absent, create(), None), now).await?;
+        store.write(Write::new(key.clone(), Expect::Absent, create(), None), now).await?.ignore_conflict();
     }
 }
 

@@ -3,7 +3,6 @@
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use postern_core::engine::{Result, UseCaseError};
 use postern_core::model::UserId;
-use postern_core::port::Expect;
 
 use super::service::Maintenance;
 use crate::users::tables;
@@ -32,7 +31,7 @@ impl Maintenance {
     pub async fn rebuild(&self) -> Result<()> {
         let rebuilds = stream::iter(self.user_ids().await?).map(|id| self.rebuild_unless_corrupt(id));
         rebuilds.buffer_unordered(CONCURRENCY).try_collect::<()>().await?;
-        self.backend.store.delete(&tables::rebuild_marker(), Expect::Anything, self.backend.now()).await?;
+        self.backend.store.remove(&tables::rebuild_marker(), self.backend.now()).await?;
         Ok(())
     }
 
@@ -51,7 +50,7 @@ impl Maintenance {
         loop {
             self.users.rebuild(&mut tx, id).await?;
             self.hardware_tokens.rebuild(&mut tx, id).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

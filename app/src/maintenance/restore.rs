@@ -23,9 +23,7 @@ use crate::users::{FactorMethod, address_of};
 use postern_core::engine::{InternalError, Result, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{EmailAddress, Timestamp, User, UserId};
-use postern_core::port::{
-    Content, Entropy, Expect, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally, Write,
-};
+use postern_core::port::{Content, Entropy, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally};
 use postern_core::seal::{MasterBytes, Sealer};
 
 /// Commit numbers further apart than this belong to different stores, since each store starts at a random number.
@@ -481,9 +479,9 @@ impl RestorePlan {
         }
         if !report.is_move {
             let at = now.as_millis().to_string().into_bytes();
-            store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODE_REPLAY_WINDOW)), now).await?;
+            store.put(restored_key(), at, Some(now + CODE_REPLAY_WINDOW), now).await?;
         }
-        store.write(Write::new(tables::rebuild_marker(), Expect::Anything, Vec::new(), None), now).await?;
+        store.put(tables::rebuild_marker(), Vec::new(), None, now).await?;
         write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)
     }
@@ -569,7 +567,7 @@ async fn reconcile(
         }
         (Content::Log(..), _) => clear_log(store, key, now).await,
         (_, Some(_)) => Ok(()),
-        (Content::Record(..), None) => store.delete(&key, Expect::Anything, now).await.map(drop),
+        (Content::Record(..), None) => store.remove(&key, now).await.map(drop),
         (Content::Attempts(..), None) => store.reset_attempts(&key).await,
         (Content::Sum(sum), None) => {
             store.tally(&Tally { key, delta: 0_i64.saturating_sub_unsigned(sum), limit: u64::MAX }).await.map(drop)

@@ -135,8 +135,8 @@ impl Maintenance {
         match self.backend.records.sealer.age(ciphertext) {
             KeyAge::Newest => counts.newest += 1,
             KeyAge::Older => match self.reencrypt_content(&key, content, now).await {
-                Ok(true) => counts.changed += 1,
-                Ok(false) => counts.contended += 1,
+                Ok(WriteOutcome::Done(())) => counts.changed += 1,
+                Ok(WriteOutcome::Conflict) => counts.contended += 1,
                 Err(error) if error.is_corruption() => counts.unreadable += 1,
                 Err(error) => return Err(error),
             },
@@ -146,22 +146,27 @@ impl Maintenance {
         Ok(counts)
     }
 
-    /// Returns `false` if the value has changed since it was read.
-    async fn reencrypt_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
+    /// Re-encrypts a value, unless it has changed since it was read.
+    async fn reencrypt_content(
+        &self,
+        key: &Key,
+        content: Content,
+        now: Timestamp,
+    ) -> Result<WriteOutcome<()>, InternalError> {
         let records = &self.backend.records;
         let store = &self.backend.store;
         match content {
             Content::Record(LoadedRecord { value, revision }, expires_at) => {
                 let ciphertext = records.reseal(key, &value)?;
                 let write = Write::new(key.clone(), Expect::Revision(revision), ciphertext, expires_at);
-                Ok(matches!(store.write(write, now).await?, WriteOutcome::Done(_)))
+                Ok(WriteOutcome::done_if(store.write(write, now).await?.is_done()))
             }
             Content::Log(entries, _) => {
                 let ciphertext = entries.iter().map(|entry| records.reseal(key, entry));
                 let ciphertext = ciphertext.collect::<Result<Vec<_>, _>>()?;
                 Ok(store.replace_entries(key, &entries, &ciphertext).await?)
             }
-            Content::Attempts(..) | Content::Sum(_) => Ok(true),
+            Content::Attempts(..) | Content::Sum(_) => Ok(WriteOutcome::Done(())),
         }
     }
 }

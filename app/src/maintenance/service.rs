@@ -158,12 +158,14 @@ impl Maintenance {
         for (key, expected) in &self.identity.records {
             match store.load(key, now).await? {
                 None => {
-                    store.write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now).await?;
+                    // After a conflict, another instance has written it again.
+                    store
+                        .write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now)
+                        .await?
+                        .ignore_conflict();
                     self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
                     tracing::error!(record = key.name(), "the store lost an identity record; it was written again");
-                    store
-                        .write(Write::new(emptied_key(), Expect::Anything, vec![1], Some(now + BACKUP_PAUSE)), now)
-                        .await?;
+                    store.put(emptied_key(), vec![1], Some(now + BACKUP_PAUSE), now).await?;
                 }
                 // A mismatch can mean that another instance re-encrypted the record or upgraded the store.
                 Some(stored) if stored.value == *expected => {}
@@ -205,9 +207,9 @@ impl Maintenance {
         self.backend.entropy.fill(&mut value);
         // Use a random store key, because instances may probe concurrently.
         let key = portal_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
-        store.write(Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL)), now).await?;
+        store.put(key.clone(), value.to_vec(), Some(now + PROBE_TTL), now).await?;
         let found = store.load(&key, now).await?;
-        store.delete(&key, Expect::Anything, now).await?;
+        store.remove(&key, now).await?;
         if found.is_some_and(|found| found.value == value) { Ok(()) } else { Err(NotReady::WriteLost) }
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::backend::portal_key;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, IndexRange, Key, Order, Store, StoreError, Write};
+use postern_core::port::{IndexRange, Key, Order, Store, StoreError};
 
 /// The version of the stored data that this binary writes. Stores of other versions are rejected.
 pub(super) const STORE_VERSION: u32 = 7;
@@ -113,5 +113,5 @@ fn unconverted_audit_events() -> IndexRange {
 }
 
 pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreError> {
-    store.write(Write::new(portal_key("version"), Expect::Anything, stamp.into(), None), now).await.map(drop)
+    store.put(portal_key("version"), stamp.into(), None, now).await
 }

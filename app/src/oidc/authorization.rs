@@ -165,8 +165,7 @@ impl Provider {
         };
         let mut tx = self.backend.begin();
         Grants::put(&mut tx, session.user, &grant, Expect::Anything)?;
-        // Without a condition there is no conflict.
-        tx.commit().await?;
+        tx.commit_once().await?;
         Ok(Authorization::Code(code.to_text(&self.backend.lookup)))
     }
 

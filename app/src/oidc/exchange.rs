@@ -208,7 +208,7 @@ impl Provider {
                     let event = event.application(application.audited());
                     self.audit.stage(&mut tx, event.about(token.user, &user))?;
                 }
-                if !tx.commit().await? {
+                if tx.commit().await?.is_conflict() {
                     continue;
                 }
             }

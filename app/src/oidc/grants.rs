@@ -108,7 +108,7 @@ impl Grants {
                 break;
             }
             tx.put(&tables::grant(account, id), &grant, Some(grant.expires_at))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }
@@ -175,7 +175,7 @@ impl Grants {
             index.retain(|id| grants.iter().all(|grant| grant.id != *id));
             tx.put(&key, &index, None)?;
             self.delete(&mut tx, account, grants, &[], &catalog)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }
@@ -236,7 +236,7 @@ impl Grants {
                 self.users.save_without_refusal(&mut tx, self.users.edit_of(account, user, now)).await?;
                 has_changes = true;
             }
-            if !has_changes || tx.commit().await? {
+            if !has_changes || tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -262,12 +262,11 @@ impl Grants {
         for chunk in jobs.chunks(MAX_COMMIT_SIZE) {
             let mut tx = self.backend.begin();
             chunk.iter().try_for_each(|job| self.logouts.enqueue(&mut tx, job))?;
-            // Without a condition there is no conflict.
-            tx.commit().await?;
+            tx.commit_once().await?;
         }
         let now = self.backend.now();
         if self.repository.load(account, now).await?.is_none() {
-            self.backend.store.delete(&users::tables::grant_index(account), Expect::Anything, now).await?;
+            self.backend.store.remove(&users::tables::grant_index(account), now).await?;
         }
         Ok(())
     }

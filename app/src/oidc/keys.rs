@@ -188,7 +188,7 @@ impl SigningKeys {
             let now = self.backend.now();
             let keys = vec![self.generate(now).await?];
             // If another instance was faster, its keys are used.
-            records.write(&tables::signing_keys(), Expect::Absent, &keys, None, now).await?;
+            records.write(&tables::signing_keys(), Expect::Absent, &keys, None, now).await?.ignore_conflict();
         }
         self.load_existing().await?.ok_or(InternalError::Contended)
     }
@@ -230,7 +230,7 @@ impl SigningKeys {
             ring.push(StoredKeys { signs_from, ..new.clone() });
             tx.put(&key, &ring, None)?;
             audit.stage(&mut tx, event.clone())?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(signs_from);
             }
         }

@@ -8,7 +8,7 @@ use age::secrecy::ExposeSecret as _;
 use age::x25519::Identity;
 use data_encoding::{BASE32, BASE64URL_NOPAD};
 use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
-use postern_core::port::{Count, Expect, Window, WorkOrder, WorkPriority, Write};
+use postern_core::port::{Count, Expect, Window, WorkOrder, WorkPriority};
 
 use super::deal::{Deal, MAX_NAME_CHARS, ShareSet, create_shares, parse_label, validate_threshold};
 use super::drill::{self, Drill, DrillCustodian};
@@ -253,7 +253,7 @@ impl Quorum {
         let mut session = Session::begin(&share, &self.hash_network(&id, network), &public_key, reason, expires_at)?;
         session.redeal = redeal;
         self.audit.record(self.event(Action::QuorumRequested, network, share.group.prefix())).await?;
-        self.backend.records.write(&tables::session(&id), Expect::Absent, &session, Some(expires_at), now).await?;
+        self.backend.records.create(&tables::session(&id), &session, Some(expires_at), now).await?;
         self.write_tombstone(&id, expires_at).await?;
         let private_key = Secret::new(identity.to_string().expose_secret().to_owned());
         Ok(NewSession { id, private_key, group: share.group, public_key: session.public_key, expires_at })
@@ -394,7 +394,7 @@ impl Quorum {
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
             let (session, secret, changed) = self.backend.blocking_pool.execute(order, recover).await?;
-            if !changed || update.write(&session, Some(session.expires_at)).await?.is_some() {
+            if !changed || update.write(&session, Some(session.expires_at)).await?.is_done() {
                 if secret.is_ok() && !is_redeal {
                     self.check_group_limit(&GROUP_CODE_LIMIT, &session.group).await?;
                     self.audit.record(self.event(Action::QuorumCodeShown, network, session.group.prefix())).await?;
@@ -413,7 +413,7 @@ impl Quorum {
         let now = self.now();
         let session = self.find(id, now).await?;
         self.authenticate(id, &session, network, private_key).await?;
-        self.backend.store.delete(&tables::session(id), Expect::Anything, now).await?;
+        self.backend.store.remove(&tables::session(id), now).await?;
         Ok(())
     }
 
@@ -452,7 +452,7 @@ impl Quorum {
         loop {
             let mut session = self.require_session(id, update.load().await?, now).await?;
             change(&mut session)?;
-            if update.write(&session, Some(session.expires_at)).await?.is_some() {
+            if update.write(&session, Some(session.expires_at)).await?.is_done() {
                 return Ok(());
             }
         }
@@ -519,7 +519,8 @@ impl Quorum {
         }
         if self.retired_by(&session.group).await?.is_none() {
             self.audit.record(self.event(Action::QuorumRedealt, network, session.group.prefix())).await?;
-            self.backend.records.write(&tables::retired(&session.group), Expect::Absent, id, None, self.now()).await?;
+            let key = tables::retired(&session.group);
+            self.backend.records.write(&key, Expect::Absent, id, None, self.now()).await?.ignore_conflict();
         }
         // Another session may have replaced the shares first.
         if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
@@ -538,8 +539,7 @@ impl Quorum {
     /// Writes a tombstone that outlives the session by a day.
     async fn write_tombstone(&self, id: &QuorumId, expires_at: Timestamp) -> Result<()> {
         let expires_at = Some(expires_at + ENDED_SESSION_RETENTION);
-        let tombstone = Write::new(tables::tombstone(id), Expect::Anything, Vec::new(), expires_at);
-        self.backend.store.write(tombstone, self.now()).await?;
+        self.backend.store.put(tables::tombstone(id), Vec::new(), expires_at, self.now()).await?;
         Ok(())
     }
 }
@@ -566,7 +566,7 @@ impl Quorum {
         let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), started_at: now };
         let key = tables::drill(&id);
         let expires_at = Some(now + DRILL_RETENTION);
-        self.backend.records.write(&key, Expect::Absent, &drill, expires_at, now).await?;
+        self.backend.records.create(&key, &drill, expires_at, now).await?;
         Ok((id, drill))
     }
 
@@ -623,7 +623,7 @@ impl Quorum {
         loop {
             let mut drill = update.load().await?.ok_or(QuorumRefusal::NoDrill)?;
             change(&mut drill)?;
-            if update.write(&drill, Some(now + DRILL_RETENTION)).await?.is_some() {
+            if update.write(&drill, Some(now + DRILL_RETENTION)).await?.is_done() {
                 return Ok(drill);
             }
         }

@@ -34,7 +34,7 @@ impl Radius {
             let event = self.users.session_event(Action::ApplicationUnlocked, &edit.user, context);
             edit.effects.audit.push(event.application(application.audited()));
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(Some(application.name.clone()));
             }
         }

@@ -100,7 +100,7 @@ impl Radius {
             // A stranger can cause this, so it is no use of the account. Nothing that is derived from it changes.
             tx.put(&key, &user, None)?;
             effects.stage(&mut tx)?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
             current = tx.get(&key).await?.filter(|user| user.account.is_some());

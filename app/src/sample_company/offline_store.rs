@@ -34,7 +34,7 @@ impl StoreDecorator for OfflineStore {
     async fn commit(&self, mut commit: Commit, now: Timestamp) -> Result<WriteOutcome, StoreError> {
         let email = commit.jobs.extract_if(.., |job| is_email(job)).last();
         let outcome = self.inner.commit(commit, now).await?;
-        if email.is_some() && outcome != WriteOutcome::Conflict {
+        if email.is_some() && outcome.is_done() {
             *self.last_email() = email;
         }
         Ok(outcome)

@@ -110,7 +110,7 @@ impl StoreDecorator for RecordingStore {
         }
         let events = self.rewrite(&mut commit).map_err(|error| StoreError(error.to_string()))?;
         let outcome = self.backend.store.commit(commit, now).await?;
-        if outcome != WriteOutcome::Conflict {
+        if outcome.is_done() {
             self.events().extend(events);
         }
         Ok(outcome)

@@ -65,7 +65,7 @@ async fn remove_account(
             tx.delete(&name_key);
         }
         tx.delete(&tables::entry(record));
-        if tx.commit().await? {
+        if tx.commit().await?.is_done() {
             return Ok(());
         }
     }
@@ -96,7 +96,7 @@ async fn delete_entry(simulation: &Simulation, record: &SampleRecord) -> Result<
     let mut tx = simulation.backend.begin();
     loop {
         tx.delete(&tables::entry(record));
-        if tx.commit().await? {
+        if tx.commit().await?.is_done() {
             return Ok(());
         }
     }

@@ -119,7 +119,7 @@ impl SampleCompany {
                 return Err(CompanyRefusal::NotCreated.into());
             }
             self.audit.stage_sample_history(&mut tx, history).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

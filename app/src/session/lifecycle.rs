@@ -8,7 +8,7 @@ use http::HeaderMap;
 use postern_core::engine::{InternalError, Result, UseCaseError};
 use postern_core::metrics;
 use postern_core::model::{Browser, IdRotation, Network, Refusal, Session, SessionContext, SessionKind};
-use postern_core::port::{Expect, StoreError, Write};
+use postern_core::port::StoreError;
 use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 use serde_json::Value;
 use tower_sessions::session::{Error, Id};
@@ -132,8 +132,7 @@ impl Sessions {
     async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
         let now = self.backend.now();
         let key = tables::rotated(&self.backend.lookup, id);
-        let marker = Write::new(key, Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
-        Ok(self.backend.store.write(marker, now).await.map(drop)?)
+        Ok(self.backend.store.put(key, vec![1], Some(now + ROTATION_GRACE), now).await?)
     }
 
     async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {

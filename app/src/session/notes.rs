@@ -11,7 +11,7 @@ use super::tables;
 use crate::backend::Backend;
 use postern_core::engine::InternalError;
 use postern_core::model::SessionContext;
-use postern_core::port::{Count, Expect, Window};
+use postern_core::port::{Count, Window};
 
 /// Default TTL of a session note.
 pub(crate) const NOTE_LIFETIME: Duration = Duration::from_mins(10);
@@ -51,7 +51,7 @@ impl Notes {
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
         let key = tables::note(context.session.handle, page);
-        self.backend.records.write(&key, Expect::Anything, note, Some(now + lifetime), now).await?;
+        self.backend.records.put(&key, note, Some(now + lifetime), now).await?;
         Ok(())
     }
 
@@ -84,7 +84,7 @@ impl Notes {
     /// Deletes the value stored for `page`, if any.
     pub(crate) async fn delete(&self, context: &SessionContext, page: impl Display) -> Result<(), InternalError> {
         let key = tables::note::<()>(context.session.handle, page);
-        self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
+        self.backend.store.remove(&key, self.backend.now()).await?;
         Ok(())
     }
 }

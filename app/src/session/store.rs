@@ -23,8 +23,8 @@ const MAX_COLLISIONS: usize = 8;
 /// created or deleted a record. Every method fails if the store is unavailable.
 #[async_trait]
 pub trait SessionRecords: Send + Sync {
-    /// Stores a new record. Returns `false` if its id is taken.
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool>;
+    /// Stores a new record. It is a conflict if its id is taken.
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>>;
     /// Overwrites a record if it exists.
     async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()>;
     /// Returns a record, possibly one that has just expired.
@@ -74,7 +74,7 @@ impl SessionStore for EncryptedSessionStore {
     async fn create(&self, record: &mut Record) -> Result<()> {
         for _ in 0..MAX_COLLISIONS {
             let (id, ciphertext) = self.encrypt(record)?;
-            if self.records.insert(id, ciphertext, expires_at(record)).await? {
+            if self.records.insert(id, ciphertext, expires_at(record)).await?.is_done() {
                 return Ok(());
             }
             record.id = Id::default();
@@ -113,16 +113,22 @@ impl fmt::Debug for EncryptedSessionStore {
 struct StoreRecords(Arc<Backend>);
 
 impl StoreRecords {
-    async fn write(&self, id: Id, expect: Expect, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+    async fn write(
+        &self,
+        id: Id,
+        expect: Expect,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>> {
         let write = Write::new(tables::session(id).untyped(), expect, ciphertext, Some(expires_at));
         let outcome = self.0.store.write(write, self.0.now()).await.map_err(backend_error)?;
-        Ok(matches!(outcome, WriteOutcome::Done(_)))
+        Ok(WriteOutcome::done_if(outcome.is_done()))
     }
 }
 
 #[async_trait]
 impl SessionRecords for StoreRecords {
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>> {
         self.write(id, Expect::Absent, ciphertext, expires_at).await
     }
 
@@ -130,7 +136,7 @@ impl SessionRecords for StoreRecords {
         let stored = self.0.store.load(&tables::session(id), self.0.now()).await.map_err(backend_error)?;
         if let Some(stored) = stored {
             // On a conflict the concurrent save or delete wins, as if it had come later.
-            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?;
+            self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?.ignore_conflict();
         }
         Ok(())
     }
@@ -141,7 +147,7 @@ impl SessionRecords for StoreRecords {
     }
 
     async fn remove(&self, id: Id) -> Result<bool> {
-        self.0.store.delete(&tables::session(id), Expect::Anything, self.0.now()).await.map_err(backend_error)
+        self.0.store.remove(&tables::session(id), self.0.now()).await.map_err(backend_error)
     }
 }
 

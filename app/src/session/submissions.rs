@@ -15,7 +15,7 @@ use super::tables::{self, Marker, Outcome};
 use crate::backend::Backend;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, RecordKey, Result};
 use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
-use postern_core::port::{Count, Expect, Revision, Window};
+use postern_core::port::{Count, Expect, Revision, Window, WriteOutcome};
 use postern_core::rules::limits::CLOCK_SKEW;
 use postern_core::seal::Sealer;
 
@@ -150,7 +150,7 @@ impl Submissions {
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
         let key = tables::submitter(&self.backend.lookup, session_id);
         let now = self.backend.now();
-        self.backend.records.write(&key, Expect::Anything, &handle, Some(now + TOKEN_TTL), now).await?;
+        self.backend.records.put(&key, &handle, Some(now + TOKEN_TTL), now).await?;
         Ok(())
     }
 
@@ -188,7 +188,9 @@ impl Submissions {
             };
             let running = Marker::Running { until: now + LEASE_TTL };
             let expires_at = Some(now + TOKEN_TTL);
-            if let Some(revision) = self.backend.records.write(marker, expect, &running, expires_at, now).await? {
+            if let WriteOutcome::Done(revision) =
+                self.backend.records.write(marker, expect, &running, expires_at, now).await?
+            {
                 return Ok(SubmissionState::First(Lease(revision)));
             }
         }
@@ -231,11 +233,15 @@ impl Submissions {
         if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
             let ciphertext = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
             let expires_at = Some(now + OUTCOME_TTL);
-            self.backend.records.write(outcome_key, Expect::Anything, &ciphertext, expires_at, now).await?;
+            self.backend.records.put(outcome_key, &ciphertext, expires_at, now).await?;
         }
         let expires_at = Some(now + TOKEN_TTL);
         // On a conflict, the lease had expired and another request is running the submission.
-        self.backend.records.write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, now).await?;
+        self.backend
+            .records
+            .write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, now)
+            .await?
+            .ignore_conflict();
         Ok(())
     }
 
@@ -246,7 +252,8 @@ impl Submissions {
     /// Fails if the store is unavailable.
     pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
         let now = self.backend.now();
-        self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?;
+        // On a conflict, the lease had expired and is not ours to release.
+        self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?.ignore_conflict();
         Ok(())
     }
 }

@@ -54,7 +54,7 @@ impl Setup {
             }
             tx.put(&tables::setup_link(), &link, Some(expires_at))?;
             self.audit.stage(&mut tx, self.audit.event(Action::SetupLinkIssued, issuer.clone(), None))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }

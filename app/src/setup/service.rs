@@ -181,7 +181,7 @@ impl Setup {
             self.record_creation(&mut edit, context, &key, &link.issuer)?;
             // Saving an administrator deletes the link.
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -192,7 +192,7 @@ impl SignIn {
             let mut edit = self.users.edit(&mut tx, found.id).await?.ok_or(Refusal::NoSignIn)?;
             let is_new = self.open_session(&mut tx, &mut edit, &attempt).await?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break is_new;
             }
         };
@@ -264,7 +264,7 @@ impl SignIn {
             effects.drop_new_browser_notification();
             effects.record(user, &signed_in_context, &EMAIL, &AccountChange::Created)?;
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 break;
             }
         }

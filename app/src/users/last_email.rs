@@ -62,7 +62,7 @@ impl Users {
         let address = tables::address(&self.backend.lookup, &email.to.normalized());
         let Some((entry, _)) = self.backend.records.load(&address, tx.now).await? else { return Ok(()) };
         let record = EmailRecord::new(email, outcome(result), tx.now);
-        while self.stage_delivery(&mut tx, entry.user, &record).await? && !tx.commit().await? {}
+        while self.stage_delivery(&mut tx, entry.user, &record).await? && tx.commit().await?.is_conflict() {}
         Ok(())
     }
 

@@ -241,7 +241,7 @@ impl Users {
             let is_elevated = Privileges::for_session(&edit.user, handle, tx.now).exceed(before);
             let new_generation = is_elevated.then(|| edit.user.advance_generation(handle));
             self.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 if let Some(generation) = new_generation {
                     context.rotation.request_for_generation(generation);
                 }
@@ -261,7 +261,7 @@ impl Users {
             let mut edit = self.edit(&mut tx, id).await?.ok_or(Refusal::NotEnrolled)?;
             let outcome = change(&mut edit.user, &mut edit.effects)?;
             self.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(outcome);
             }
         }
@@ -280,9 +280,7 @@ impl Users {
         effects.log(user, context, factor, change.kind())?;
         effects.notify(user, context, change)?;
         effects.stage(&mut tx)?;
-        // Without a condition there is no conflict.
-        tx.commit().await?;
-        Ok(())
+        tx.commit_once().await
     }
 
     /// Adds an entry to the activity log of an account, without changing the account.

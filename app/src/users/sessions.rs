@@ -22,7 +22,7 @@ use postern_core::model::{
     OpenedApplications, PendingSignIn, Proof, Refusal, Session, SessionContext, SessionEntry, SessionHandle,
     SessionKind, SessionOrigin, Timestamp, TrustedBrowser, User, UserId,
 };
-use postern_core::port::{Count, Expect, Window};
+use postern_core::port::{Count, Expect, Window, WriteOutcome};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
@@ -122,7 +122,7 @@ impl Users {
                     ..event.about(id, &edit.user).application(access.application.clone())
                 });
                 self.save_without_refusal(&mut tx, edit).await?;
-                if tx.commit().await? {
+                if tx.commit().await?.is_done() {
                     break;
                 }
             }
@@ -237,7 +237,7 @@ impl Users {
     async fn purge_visitor(&self, id: UserId) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
         self.purge(&mut tx, id);
-        tx.commit().await.map(drop)
+        tx.commit_once().await
     }
 
     /// Calls [`Self::purge_sessions`] once the transaction has ended the sessions.
@@ -262,7 +262,7 @@ impl Users {
             tx.reset_attempts(tables::email_code_attempts(handle, purpose));
         }
         tx.clear_log(DemoOutbox::key(handle));
-        tx.commit().await.map(drop)
+        tx.commit_once().await
     }
 
     /// Validates a signed-in session and updates its last-seen time, at most once a minute. Returns `None` for
@@ -287,7 +287,7 @@ impl Users {
             let mut tx = Transaction::new(&self.backend.records, now);
             tx.expect(&tables::user(id), Expect::Revision(revision));
             Box::pin(self.save_without_refusal(&mut tx, self.edit_of(id, user.clone(), now))).await?;
-            let written = tx.commit().await;
+            let written = tx.commit().await.map(WriteOutcome::ignore_conflict);
             self.backend.check_last_use_write(written)?;
         }
         Ok(Some(self.session_state(context, user, now)))
@@ -426,7 +426,7 @@ impl Users {
         if context.session.user != signed_in_context.session.user && !context.is_signed_in() {
             // Most anonymous users have no record, in which case there is nothing else to purge.
             let visitor = context.session.user;
-            let purged = match self.backend.store.delete(&tables::user(visitor), Expect::Anything, now).await {
+            let purged = match self.backend.store.remove(&tables::user(visitor), now).await {
                 Ok(true) => self.purge_visitor(visitor).await,
                 Ok(false) => Ok(()),
                 Err(error) => Err(error.into()),

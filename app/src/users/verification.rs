@@ -337,7 +337,8 @@ impl VerificationContext for UserVerification<'_> {
         tx.reset_attempts(attempts_key);
         let before = Derived::of(&user, now);
         self.users.save(&mut tx, self.edit(user, before, now)).await?;
-        tx.commit().await?;
+        // After a conflict, the repeated attempt meets the lockout again, unless the other request has lifted it.
+        tx.commit().await?.ignore_conflict();
         Ok(true)
     }
 

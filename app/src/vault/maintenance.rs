@@ -70,7 +70,7 @@ impl Vaults {
         }
         // Compare-and-set ensures that only one of several concurrent sweeps corrects the quota.
         let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
-        if records.write(&key, expect, &now, None, now).await?.is_some() {
+        if records.write(&key, expect, &now, None, now).await?.is_done() {
             self.quota.correct(store, reserved, usage).await?;
         }
         if deleted > 0 {
@@ -84,13 +84,13 @@ impl Vaults {
         let records = &self.backend.records;
         let key = tables::expiry_enabled();
         let Some(ttl) = self.unused_ttl else {
-            records.store.delete(&key, Expect::Anything, now).await?;
+            records.store.remove(&key, now).await?;
             return Ok(None);
         };
         let since = match records.load(&key, now).await? {
             Some((at, _)) if at <= now => at,
             _ => {
-                records.write(&key, Expect::Anything, &now, None, now).await?;
+                records.put(&key, &now, None, now).await?;
                 now
             }
         };
@@ -108,7 +108,7 @@ impl Vaults {
         let found = tx.get(&keys.vault()).await?;
         let Some(original) = found.filter(|record| record.last_used_at <= idle_cutoff) else { return Ok(false) };
         match self.save(&mut tx, keys, &Vault::empty(original)).await {
-            Ok(is_deleted) => Ok(is_deleted),
+            Ok(outcome) => Ok(outcome.is_done()),
             Err(UseCaseError::InternalError(error)) => Err(error),
             Err(UseCaseError::Refused(_)) => Ok(false),
         }

@@ -11,7 +11,7 @@ use super::tables::VaultKeys;
 use crate::backend::Backend;
 use postern_core::engine::{InternalError, MAX_WRITE_ATTEMPTS, Transaction, UseCaseError};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Count, Expect, Window};
+use postern_core::port::{Count, Expect, Window, WriteOutcome};
 
 /// The default storage quota of all vaults together.
 const DEFAULT_MAX_BYTES: u64 = 512 << 20;
@@ -93,7 +93,7 @@ impl Vaults {
         if self.needs_touch(&vault, now) {
             // After a conflict, the other write has updated `last_used_at`.
             let saved = match self.save(&mut tx, &keys, &vault).await {
-                Ok(_) | Err(UseCaseError::Refused(_)) => Ok(()),
+                Ok(WriteOutcome::Done(_) | WriteOutcome::Conflict) | Err(UseCaseError::Refused(_)) => Ok(()),
                 Err(UseCaseError::InternalError(error)) => Err(error),
             };
             self.backend.check_last_use_write(saved)?;
@@ -140,7 +140,7 @@ impl Vaults {
             }
             self.count_growth(network, &vault, &mut charged, now).await?;
             let needs_write = has_changed || self.needs_touch(&vault, now);
-            if !needs_write || self.save(&mut tx, &keys, &vault).await? {
+            if !needs_write || self.save(&mut tx, &keys, &vault).await?.is_done() {
                 if is_new {
                     tracing::info!(target: "postern::auth", result = "made", %network, "vault");
                 }
@@ -164,7 +164,7 @@ impl Vaults {
             let mut vault = self.load(&mut tx, &keys).await?.ok_or(VaultRefusal::EntryGone)?;
             let entry = vault.contents.replace(replacement).ok_or(VaultRefusal::EntryGone)?;
             self.count_growth(network, &vault, &mut charged, now).await?;
-            if self.save(&mut tx, &keys, &vault).await? {
+            if self.save(&mut tx, &keys, &vault).await?.is_done() {
                 return Ok(entry);
             }
         }
@@ -182,7 +182,7 @@ impl Vaults {
         loop {
             let Some(mut vault) = self.load(&mut tx, &keys).await? else { return Ok(0) };
             let removed = vault.contents.remove(secrets);
-            if removed == 0 || self.save(&mut tx, &keys, &vault).await? {
+            if removed == 0 || self.save(&mut tx, &keys, &vault).await?.is_done() {
                 return Ok(removed);
             }
         }
@@ -215,8 +215,8 @@ impl Vaults {
         Err(InternalError::Contended)
     }
 
-    /// Commits a vault with its storage pages, or deletes it if it is empty. Returns `false` on a conflict.
-    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<bool> {
+    /// Commits a vault with its storage pages, or deletes it if it is empty.
+    pub(super) async fn save(&self, tx: &mut Transaction<'_>, keys: &VaultKeys, vault: &Vault) -> Result<WriteOutcome> {
         let store = &*self.backend.store;
         let PageChanges { record, new, obsolete } =
             vault.contents.clone().paginate(&vault.original.pages, tx.now, &*self.backend.entropy);
@@ -236,11 +236,11 @@ impl Vaults {
             tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
             return Err(VaultRefusal::VaultsFull.into());
         }
-        let written = tx.commit().await?;
-        let unused = if written { vault.original.usage.saturating_sub(record.usage) } else { growth };
+        let outcome = tx.commit().await?;
+        let unused = if outcome.is_done() { vault.original.usage.saturating_sub(record.usage) } else { growth };
         // If this fails, the next sweep corrects the quota.
         let _ = self.quota.release(store, unused).await;
-        Ok(written)
+        Ok(outcome)
     }
 
     async fn count_new_vault(&self, network: Network, now: Timestamp) -> Result<()> {

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::HEXLOWER;
-use postern_core::port::{Clock as _, Entropy as _, Expect, Key, Store, StoreError, Write};
+use postern_core::port::{Clock as _, Entropy as _, Key, Store, StoreError};
 
 use crate::platform::{SystemClock, SystemEntropy};
 
@@ -40,15 +40,14 @@ impl InstanceLease {
             never = renew_loop => never,
         };
         // If this fails, the lease expires.
-        let _ = self.store.delete(&self.key, Expect::Anything, SystemClock.now()).await;
+        let _ = self.store.remove(&self.key, SystemClock.now()).await;
         output
     }
 
     async fn renew(&self) {
         let now = SystemClock.now();
-        let write = Write::new(self.key.clone(), Expect::Anything, Vec::new(), Some(now + LEASE_TTL));
         // Ignore errors: the health check reports store outages.
-        let _ = self.store.write(write, now).await;
+        let _ = self.store.put(self.key.clone(), Vec::new(), Some(now + LEASE_TTL), now).await;
     }
 }
 

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator};
+use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator, WriteOutcome};
 use tower_sessions::session::Id;
 use tower_sessions::session_store;
 
@@ -62,7 +62,12 @@ impl<S> TimedSessions<S> {
 
 #[async_trait]
 impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> session_store::Result<bool> {
+    async fn insert(
+        &self,
+        id: Id,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> session_store::Result<WriteOutcome<()>> {
         self.create.timed(self.inner.insert(id, ciphertext, expires_at)).await
     }
 

@@ -34,7 +34,13 @@ async fn slot_listing_covers_all_nodes_and_fails_if_one_is_down() {
     for number in 10..60 {
         let key = Key::new(number, "here");
         expected.push(key.slot().to_owned());
-        store.write(Write::new(key, Expect::Absent, b"value".to_vec(), None), now).await.expect("the store responds");
+        assert!(
+            store
+                .write(Write::new(key, Expect::Absent, b"value".to_vec(), None), now)
+                .await
+                .expect("the store responds")
+                .is_done()
+        );
     }
     for node in &nodes {
         assert_ne!(node.cli(&["dbsize"]), "0", "every node has keys");
@@ -53,7 +59,7 @@ async fn commit_of_several_identity_slots_and_a_job_goes_to_one_node() {
     let later = NOW + std::time::Duration::from_mins(1);
     let job = NewJob { lane: Lane::FollowUp, value: vec![2], due: NOW, expires_at: later };
     let commit = Commit { records: keys.iter().map(insert).collect(), jobs: vec![job], ..Commit::default() };
-    store.commit(commit, NOW).await.expect("the store responds");
+    assert!(store.commit(commit, NOW).await.expect("the store responds").is_done());
     assert!(store.load_each(&keys, NOW).await.expect("the store responds").iter().all(Option::is_some));
     assert_eq!(store.lease(Lane::FollowUp, later, NOW).await.expect("a reply").map(|job| job.value), Some(vec![2]));
     assert_eq!(nodes.iter().filter(|node| node.cli(&["dbsize"]) != "0").count(), 1);

@@ -89,7 +89,13 @@ async fn resharding_under_load_fails_no_call_and_mixes_up_no_reply() {
         let store = Arc::clone(&store);
         let stop = stop.clone();
         let key = Key::new(worker, "record");
-        store.write(Write::new(key.clone(), Expect::Absent, Vec::new(), None), NOW).await.expect("a write");
+        assert!(
+            store
+                .write(Write::new(key.clone(), Expect::Absent, Vec::new(), None), NOW)
+                .await
+                .expect("a write")
+                .is_done()
+        );
         workers.spawn(async move {
             let mut round = 0_u64;
             let mut is_last_round = false;
@@ -97,10 +103,7 @@ async fn resharding_under_load_fails_no_call_and_mixes_up_no_reply() {
                 round += 1;
                 is_last_round = stop.is_cancelled();
                 let value = format!("{key} {round}").into_bytes();
-                store
-                    .write(Write::new(key.clone(), Expect::Anything, value.clone(), None), NOW)
-                    .await
-                    .expect("a write");
+                store.put(key.clone(), value.clone(), None, NOW).await.expect("a write");
                 assert_eq!(store.load(&key, NOW).await.expect("a read").map(|record| record.value), Some(value));
                 tokio::time::sleep(Duration::from_millis(1)).await;
             }
@@ -139,7 +142,7 @@ async fn commit_whose_job_is_refused_during_a_migration_changes_nothing() {
         jobs: vec![NewJob { lane: Lane::Bulk, value: vec![value], due: NOW, expires_at: NOW + Duration::from_mins(1) }],
         ..Commit::from(Write::new(key.clone(), Expect::Anything, vec![value], None))
     };
-    store.commit(commit(1), NOW).await.expect("a commit");
+    assert!(store.commit(commit(1), NOW).await.expect("a commit").is_done());
     let job_key = nodes.each_ref().map(|node| node.cli(&["keys", "*:job:*"])).concat();
     let migration = Migration::begin(&nodes, &job_key);
     store.commit(commit(2), NOW).await.expect_err("new keys belong to another node");

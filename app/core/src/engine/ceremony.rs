@@ -13,7 +13,7 @@ use super::{
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
 use crate::model::{KeyResponseError, Refusal, Timestamp};
-use crate::port::{Count, Expect, Key, Window};
+use crate::port::{Count, Key, Window};
 use crate::rules::limits;
 
 /// Rate limit on challenges per store slot.
@@ -62,7 +62,7 @@ pub async fn store<T: Serialize>(
         return Err(Refusal::TooManyChallenges { until }.into());
     }
     let key = kind.key(slot, challenge_hash);
-    records.write(&key, Expect::Anything, ceremony, Some(now + limits::CEREMONY_LIFETIME), now).await?;
+    records.put(&key, ceremony, Some(now + limits::CEREMONY_LIFETIME), now).await?;
     Ok(())
 }
 

@@ -158,7 +158,7 @@ impl Records {
         Ok(self.sealer.seal(key, &plaintext, &*self.entropy))
     }
 
-    /// Encodes, encrypts and writes a record. Returns `None` if the precondition `expect` fails.
+    /// Encodes, encrypts and writes a record if the precondition `expect` holds.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
@@ -169,8 +169,41 @@ impl Records {
         value: &T,
         expires_at: Option<Timestamp>,
         now: Timestamp,
-    ) -> Result<Option<Revision>, InternalError> {
-        Update { records: self, key, now, expect, loads: 0 }.write(value, expires_at).await
+    ) -> Result<WriteOutcome, InternalError> {
+        let write = Write::new(key.untyped(), expect, self.seal(key, value)?, expires_at);
+        Ok(self.store.write(write, now).await?)
+    }
+
+    /// Creates or replaces a record, without a condition.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is too large.
+    pub async fn put<T: Serialize>(
+        &self,
+        key: &RecordKey<T>,
+        value: &T,
+        expires_at: Option<Timestamp>,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let sealed = self.seal(key, value)?;
+        Ok(self.store.put(key.untyped(), sealed, expires_at, now).await?)
+    }
+
+    /// Creates a record under a key that cannot be in use, such as one with a new random id.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is too large, and with [`InternalError::Contended`] if it exists.
+    pub async fn create<T: Serialize>(
+        &self,
+        key: &RecordKey<T>,
+        value: &T,
+        expires_at: Option<Timestamp>,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        match self.write(key, Expect::Absent, value, expires_at, now).await? {
+            WriteOutcome::Done(_) => Ok(()),
+            WriteOutcome::Conflict => Err(InternalError::Contended),
+        }
     }
 
     /// Encodes and encrypts a record.
@@ -222,7 +255,7 @@ pub fn seal<T: Serialize>(
 /// loop {
 ///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::InvalidCredentials)?;
 ///     client.disabled_at.get_or_insert(now);
-///     if update.write(&client, None).await?.is_some() {
+///     if update.write(&client, None).await?.is_done() {
 ///         return Ok(());
 ///     }
 /// }
@@ -258,27 +291,22 @@ impl<T> Update<'_, T> {
         Ok(loaded.map(|(record, _)| record))
     }
 
-    /// Writes the record. Returns `None` on a conflict.
+    /// Writes the record, unless it has changed since it was loaded.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
-    pub async fn write(&self, value: &T, expires_at: Option<Timestamp>) -> Result<Option<Revision>, InternalError>
+    pub async fn write(&self, value: &T, expires_at: Option<Timestamp>) -> Result<WriteOutcome, InternalError>
     where
         T: Serialize,
     {
-        let sealed = self.records.seal(self.key, value)?;
-        let write = Write::new(self.key.untyped(), self.expect, sealed, expires_at);
-        Ok(match self.records.store.write(write, self.now).await? {
-            WriteOutcome::Done(revision) => Some(revision),
-            WriteOutcome::Conflict => None,
-        })
+        self.records.write(self.key, self.expect, value, expires_at, self.now).await
     }
 
-    /// Deletes the record that was loaded. Returns `false` on a conflict.
+    /// Deletes the record that was loaded, unless it has changed.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
-    pub async fn delete(&self) -> Result<bool, InternalError> {
+    pub async fn delete(&self) -> Result<WriteOutcome<()>, InternalError> {
         Ok(self.records.store.delete(self.key, self.expect, self.now).await?)
     }
 }
@@ -307,9 +335,9 @@ mod tests {
             let sum = update.load().await?.unwrap_or_default() + 1;
             if conflicts > 0 {
                 conflicts -= 1;
-                records.write(&key, Expect::Anything, &sum, None, NOW).await?;
+                records.put(&key, &sum, None, NOW).await?;
             }
-            if update.write(&sum, None).await?.is_some() {
+            if update.write(&sum, None).await?.is_done() {
                 return Ok(sum);
             }
         }
@@ -331,10 +359,20 @@ mod tests {
         let mut update = records.update::<u32>(&key, NOW);
         update.load().await.expect("a record");
         add_one(&records, 0).await.expect("a sum");
-        assert!(!update.delete().await.expect("a store"));
+        assert!(update.delete().await.expect("a store").is_conflict());
         update.load().await.expect("a record");
-        assert!(update.delete().await.expect("a store"));
+        assert!(update.delete().await.expect("a store").is_done());
         assert!(update.load().await.expect("a store").is_none());
+    }
+
+    #[tokio::test]
+    async fn create_fails_and_keeps_an_existing_record() {
+        let records = records();
+        let key = RecordKey::new("slot", "user");
+        records.create(&key, &1, None, NOW).await.expect("a new record");
+
+        assert!(matches!(records.create(&key, &2, None, NOW).await, Err(InternalError::Contended)));
+        assert_eq!(records.take(&key, NOW).await.expect("a store"), Some(1));
     }
 
     #[tokio::test]

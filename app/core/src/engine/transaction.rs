@@ -23,7 +23,7 @@ type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 ///     token.user = None;
 ///     tx.put(&key, &token, None)?;
 ///     audit.stage(&mut tx, event.clone())?;
-///     if tx.commit().await? {
+///     if tx.commit().await?.is_done() {
 ///         return Ok(());
 ///     }
 /// }
@@ -114,22 +114,36 @@ impl<'a> Transaction<'a> {
         self.after_commit.push(Box::pin(task));
     }
 
-    /// Applies all changes. Returns `false`, having applied none, if a record has changed since it was read.
+    /// Applies all changes, or none if a record has changed since it was read.
     ///
     /// # Errors
     /// Fails if the store is unavailable, and with [`InternalError::Contended`] at conflict number
     /// [`MAX_WRITE_ATTEMPTS`].
-    pub async fn commit(&mut self) -> Result<bool, InternalError> {
+    pub async fn commit(&mut self) -> Result<WriteOutcome, InternalError> {
         let commit = std::mem::take(&mut self.commit);
         let tasks = std::mem::take(&mut self.after_commit);
-        if self.records.store.commit(commit, self.now).await? == WriteOutcome::Conflict {
+
+        let outcome = self.records.store.commit(commit, self.now).await?;
+        if outcome.is_conflict() {
             self.conflicts += 1;
-            return if self.conflicts < MAX_WRITE_ATTEMPTS { Ok(false) } else { Err(InternalError::Contended) };
+            return if self.conflicts < MAX_WRITE_ATTEMPTS { Ok(outcome) } else { Err(InternalError::Contended) };
         }
+
         for task in tasks {
             task.await;
         }
-        Ok(true)
+        Ok(outcome)
+    }
+
+    /// Commits a transaction that is not retried, usually because it has no condition.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable, and with [`InternalError::Contended`] on a conflict.
+    pub async fn commit_once(mut self) -> Result<(), InternalError> {
+        match self.commit().await? {
+            WriteOutcome::Done(_) => Ok(()),
+            WriteOutcome::Conflict => Err(InternalError::Contended),
+        }
     }
 
     /// Returns whether an earlier commit has met a conflict.
@@ -177,7 +191,7 @@ mod tests {
     #[tokio::test]
     async fn transaction_reads_its_own_changes() {
         let records = records();
-        records.write(&key("bob"), Expect::Absent, &2, None, NOW).await.expect("a store");
+        records.put(&key("bob"), &2, None, NOW).await.expect("a store");
         let mut tx = Transaction::new(&records, NOW);
         tx.put(&key("ada"), &1, None).expect("a small record");
         tx.delete(&key("bob"));
@@ -198,24 +212,34 @@ mod tests {
                 counter.fetch_add(1, Ordering::Relaxed);
             });
             if is_disturbed {
-                records.write(&key("bob"), Expect::Absent, &2, None, NOW).await.expect("a store");
+                records.put(&key("bob"), &2, None, NOW).await.expect("a store");
                 // Reading it again must not renew the condition.
                 tx.get(&key("bob")).await.expect("a store");
             }
-            assert_eq!(tx.commit().await.expect("a store"), !is_disturbed);
+            assert_eq!(tx.commit().await.expect("a store").is_done(), !is_disturbed);
             assert_eq!(records.load(&key("ada"), NOW).await.expect("a store").is_some(), !is_disturbed);
         }
         assert_eq!(runs.load(Ordering::Relaxed), 1);
     }
 
     #[tokio::test]
+    async fn conflict_is_an_error_if_the_transaction_is_not_retried() {
+        let records = records();
+        let mut tx = Transaction::new(&records, NOW);
+        tx.get(&key("ada")).await.expect("a store");
+        records.put(&key("ada"), &1, None, NOW).await.expect("a store");
+
+        assert!(matches!(tx.commit_once().await, Err(InternalError::Contended)));
+    }
+
+    #[tokio::test]
     async fn endless_conflicts_end_in_an_error() {
         let records = records();
-        records.write(&key("ada"), Expect::Absent, &1, None, NOW).await.expect("a store");
+        records.put(&key("ada"), &1, None, NOW).await.expect("a store");
         let mut tx = Transaction::new(&records, NOW);
         for _ in 1..MAX_WRITE_ATTEMPTS {
             tx.expect(&key("ada"), Expect::Absent);
-            assert!(!tx.commit().await.expect("a store"));
+            assert!(tx.commit().await.expect("a store").is_conflict());
         }
         tx.expect(&key("ada"), Expect::Absent);
         assert!(matches!(tx.commit().await, Err(InternalError::Contended)));

@@ -231,7 +231,7 @@ async fn verify_and_consume<D: VerificationContext>(
     tx.expect(context.user_key(), Expect::Revision(stored.revision));
     tx.reset_attempts(context.attempts_key(&factor.kind()));
     let passed = context.accept(user, prior_state, &verified, &mut tx).await?;
-    if !tx.commit().await? {
+    if tx.commit().await?.is_conflict() {
         return Ok(Outcome::Conflict);
     }
     // The verification is already committed, so a failed notification does not fail the request.

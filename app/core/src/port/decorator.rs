@@ -55,7 +55,7 @@ forwarded! {
     load_each(keys: &[Key], now: Timestamp) -> Vec<Option<LoadedRecord>>;
     range(range: &IndexRange, now: Timestamp) -> Vec<(String, LoadedRecord)>;
     commit(commit: Commit, now: Timestamp) -> WriteOutcome;
-    delete(key: &Key, expect: Expect, now: Timestamp) -> bool;
+    delete(key: &Key, expect: Expect, now: Timestamp) -> WriteOutcome<()>;
     take(key: &Key, now: Timestamp) -> Option<Vec<u8>>;
     attempt(count: &Key, policy: &Policy, record: &Key, now: Timestamp) -> (Attempt, Option<LoadedRecord>);
     refund_attempt(count: &Key, attempt: u32, now: Timestamp) -> ();
@@ -65,7 +65,7 @@ forwarded! {
     count(key: &Key, window: &Window, now: Timestamp) -> Count;
     full_until(key: &Key, window: &Window, now: Timestamp) -> Option<Timestamp>;
     append(entry: LogEntry, now: Timestamp) -> ();
-    replace_entries(log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> bool;
+    replace_entries(log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> WriteOutcome<()>;
     recent_each(logs: &[Key], limit: usize, now: Timestamp) -> Vec<Vec<Vec<u8>>>;
     enqueue(job: NewJob, now: Timestamp) -> ();
     lease(lane: Lane, until: Timestamp, now: Timestamp) -> Option<LeasedJob>;

@@ -285,13 +285,41 @@ pub struct LogEntry {
     pub expires_at: Option<Timestamp>,
 }
 
-/// The result of a commit.
+/// The result of a conditional change. Unlike a `bool` or an `Option`, it cannot be left unused, so a forgotten conflict
+/// does not compile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WriteOutcome {
-    /// Everything was applied. Holds the revision of the records that were put.
-    Done(Revision),
+#[must_use = "after a conflict nothing has changed: retry, fail, or call `ignore_conflict`"]
+pub enum WriteOutcome<T = Revision> {
+    /// Everything was applied. After a commit, this holds the revision of the records that were put.
+    Done(T),
     /// A condition does not hold; nothing changed.
     Conflict,
+}
+
+impl WriteOutcome<()> {
+    /// Returns the outcome of a change that has no revision, such as a deletion.
+    pub const fn done_if(is_applied: bool) -> Self {
+        if is_applied { Self::Done(()) } else { Self::Conflict }
+    }
+}
+
+impl<T> WriteOutcome<T> {
+    /// Returns whether the change was applied.
+    #[must_use]
+    pub const fn is_done(&self) -> bool {
+        matches!(self, Self::Done(_))
+    }
+
+    /// Returns whether a condition has failed.
+    #[must_use]
+    pub const fn is_conflict(&self) -> bool {
+        matches!(self, Self::Conflict)
+    }
+
+    /// Accepts that the change may not have happened. Say in a comment why that is harmless.
+    pub fn ignore_conflict(self) {
+        drop(self);
+    }
 }
 
 /// The slot for global records: the portal's identity and the health check record.
@@ -546,9 +574,19 @@ pub trait Store: Send + Sync + 'static {
         self.commit(write.into(), now).await
     }
 
-    /// Deletes the record if it is live and meets the condition. Returns whether it was deleted; of several concurrent
-    /// callers exactly one gets `true`.
-    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool>;
+    /// Creates or replaces a record, without a condition. `expires_at` is `None` for never.
+    async fn put(&self, key: Key, value: Vec<u8>, expires_at: Option<Timestamp>, now: Timestamp) -> Result<()> {
+        self.write(Write::new(key, Expect::Anything, value, expires_at), now).await.map(WriteOutcome::ignore_conflict)
+    }
+
+    /// Deletes the record if it is live and meets the condition. Anything else is a conflict, so of several concurrent
+    /// callers exactly one succeeds.
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>>;
+
+    /// Deletes a record, without a condition. Returns whether there was one.
+    async fn remove(&self, key: &Key, now: Timestamp) -> Result<bool> {
+        Ok(self.delete(key, Expect::Anything, now).await?.is_done())
+    }
 
     /// Returns and deletes a record in one step, so that at most one caller gets it. Does not write if there is no
     /// record.
@@ -585,9 +623,9 @@ pub trait Store: Send + Sync + 'static {
     /// Appends an entry to a log and drops the oldest beyond its capacity.
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()>;
 
-    /// Compare-and-set for a whole log. `before` and `after` are newest first and equally long. Returns `false` if the
+    /// Compare-and-set for a whole log. `before` and `after` are newest first and equally long. It is a conflict if the
     /// log no longer equals `before`.
-    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool>;
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>>;
 
     /// Returns the newest entries of a log, newest first, at most `limit`.
     async fn recent(&self, log: &Key, limit: usize, now: Timestamp) -> Result<Vec<Vec<u8>>> {

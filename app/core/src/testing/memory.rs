@@ -318,7 +318,7 @@ impl Store for MemoryStore {
         Ok(WriteOutcome::Done(rows.apply(commit, now)))
     }
 
-    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
         let mut rows = self.rows()?;
         self.check_space()?;
         let current = rows.live(key, now).map(|stored| stored.revision);
@@ -326,7 +326,7 @@ impl Store for MemoryStore {
         if delete {
             rows.records.remove(key);
         }
-        Ok(delete)
+        Ok(WriteOutcome::done_if(delete))
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
@@ -396,10 +396,10 @@ impl Store for MemoryStore {
         Ok(())
     }
 
-    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let mut rows = self.rows()?;
         let found = rows.logs.get_mut(log).filter(|log| log.newest_first == before);
-        Ok(found.map(|log| log.newest_first = after.to_vec().into()).is_some())
+        Ok(WriteOutcome::done_if(found.map(|log| log.newest_first = after.to_vec().into()).is_some()))
     }
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {

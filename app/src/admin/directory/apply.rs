@@ -42,7 +42,7 @@ impl AdminService {
         let mut tx = self.backend.begin();
         loop {
             self.stage_groups(&mut tx, slice::from_ref(name)).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }
@@ -98,7 +98,7 @@ impl AdminService {
                 self.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
             }
             self.users.save(&mut tx, edit).await?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

@@ -110,7 +110,7 @@ impl EmailCodes {
         // The record outlives the code, so that the page can say that the code has expired.
         tx.put(&tables::email_code(handle, purpose), pending, Some(context.session.expires_at))?;
         tx.reset_attempts(tables::email_code_attempts(handle, purpose));
-        tx.commit().await.map(drop)
+        tx.commit_once().await
     }
 
     /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
@@ -183,7 +183,7 @@ impl EmailCodes {
     /// Fails if the store is unavailable.
     pub async fn cancel(&self, context: &SessionContext, purpose: Purpose) -> Result<()> {
         let now = self.backend.now();
-        self.backend.store.delete(&tables::email_code(context.session.handle, purpose), Expect::Anything, now).await?;
+        self.backend.store.remove(&tables::email_code(context.session.handle, purpose), now).await?;
         Ok(())
     }
 
@@ -257,7 +257,7 @@ impl EmailCodes {
             return Err(Refusal::Wrong { next: remaining_attempts(failures), hint: None }.into());
         }
         let deleted = store.delete(&key, Expect::Revision(revision), now).await.map_err(UseCaseError::from);
-        if !engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await? {
+        if engine::refund_on_error(store, &guesses, attempt_number, deleted, now).await?.is_conflict() {
             store.refund_attempt(&guesses, attempt_number, now).await?;
             return Err(Refusal::NoPendingCode.into());
         }

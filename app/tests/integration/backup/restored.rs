@@ -204,8 +204,8 @@ async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
     let backup = backup(&app).await;
     let expected = accounts(&app).await;
     let damage = Write::new(user_key(&ada), Expect::Anything, vec![0; 99], None);
-    app.store.write(damage, app.now()).await.expect("a store");
-    app.store.delete(&user_key(&bob), Expect::Anything, app.now()).await.expect("a store");
+    assert!(app.store.write(damage, app.now()).await.expect("a store").is_done());
+    app.store.remove(&user_key(&bob), app.now()).await.expect("a store");
     let (restored, mut report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
     report.accounts_from_backup.sort_by_key(ToString::to_string);
@@ -283,7 +283,7 @@ async fn restore_drops_account_that_backup_marks_as_deleted() {
     let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     let backup = backup(&app).await;
-    app.store.write(Write::new(key, Expect::Anything, record.value, None), app.now()).await.expect("a store");
+    app.store.put(key, record.value, None, app.now()).await.expect("a store");
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, []);
 }
@@ -292,7 +292,7 @@ async fn restore_drops_account_that_backup_marks_as_deleted() {
 async fn restore_over_newer_format_store_preserves_only_deletions() {
     let (app, backup) = Box::pin(changed_after_backup()).await;
     let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
-    app.store.write(upgrade, app.now()).await.expect("a store");
+    assert!(app.store.write(upgrade, app.now()).await.expect("a store").is_done());
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
     assert!(restored.portal.admin.account(&address(EVE)).await.is_err());
@@ -324,9 +324,15 @@ async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
     let app = TestApp::open().await;
     let vault = Key::new("slot", "vault");
     let sealed = Sealer::with_key(&Secret::new([1; 32])).seal(&vault, b"entries", &SeededEntropy::new(1));
-    app.store.write(Write::new(vault.clone(), Expect::Absent, sealed, None), app.now()).await.expect("a store");
+    assert!(
+        app.store
+            .write(Write::new(vault.clone(), Expect::Absent, sealed, None), app.now())
+            .await
+            .expect("a store")
+            .is_done()
+    );
     let earlier = backup(&app).await;
-    app.store.delete(&vault, Expect::Anything, app.now()).await.expect("a store");
+    app.store.remove(&vault, app.now()).await.expect("a store");
     app.account(ADA).await;
     let mut later = backup(&app).await;
     later.take_vaults_from(earlier);
@@ -352,7 +358,7 @@ async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
     vaults.remove("deleted", &["a"]).await;
     vaults.add("new", &["c"]).await;
     let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
-    app.store.delete(&page, Expect::Anything, app.now()).await.expect("a store");
+    app.store.remove(&page, app.now()).await.expect("a store");
     let (_, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.vaults_from_newer_store, report.vaults_from_backup), (2, 1));
     assert_eq!(vaults.list("damaged").await.expect("a vault"), long);

@@ -33,7 +33,7 @@ impl Deployment {
     async fn put(&self, name: &str, value: &[u8]) {
         let now = postern_core::port::Clock::now(&*self.clock);
         let write = Write::new(Key::new("postern", name), Expect::Anything, value.to_vec(), None);
-        self.store.write(write, now).await.expect("a store");
+        assert!(self.store.write(write, now).await.expect("a store").is_done());
     }
 }
 
@@ -145,7 +145,7 @@ const IDENTITY: [&str; 3] = ["version", "canary", "lookup-key"];
 impl Deployment {
     async fn delete(&self, name: &str) {
         let now = postern_core::port::Clock::now(&*self.clock);
-        assert!(self.store.delete(&Key::new("postern", name), Expect::Anything, now).await.expect("a store"));
+        assert!(self.store.remove(&Key::new("postern", name), now).await.expect("a store"));
     }
 
     async fn identity(&self) -> Vec<Option<Vec<u8>>> {

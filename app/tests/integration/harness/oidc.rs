@@ -57,7 +57,7 @@ pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
         other.store.load(&key, other.now()).await.expect("a store").expect("signing keys").value
     };
     let keys = KEYS.get_or_init(generate).await.clone();
-    app.store.write(Write::new(key, Expect::Absent, keys, None), app.now()).await.expect("a store");
+    assert!(app.store.write(Write::new(key, Expect::Absent, keys, None), app.now()).await.expect("a store").is_done());
     let applications = clients.iter().map(|client| client.application()).collect();
     app.portal.applications.declare(Declarations { gate, applications });
 }

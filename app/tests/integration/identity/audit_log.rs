@@ -8,7 +8,7 @@ use postern_app::audit::{Action, Actor, AuditEvent, AuditRecord, StoreMemory};
 use postern_app::backend::Settings;
 use postern_app::maintenance::Snapshot;
 use postern_core::model::GroupName;
-use postern_core::port::{Expect, Key, Store as _, Write};
+use postern_core::port::{Key, Store as _};
 use postern_core::testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_totp};
@@ -86,7 +86,7 @@ fn keys(app: &TestApp, prefix: &str) -> Vec<Key> {
 }
 
 async fn delete(app: &TestApp, key: &Key) {
-    assert!(app.store.delete(key, Expect::Anything, app.now()).await.expect("a store"));
+    assert!(app.store.remove(key, app.now()).await.expect("a store"));
 }
 
 /// Restores a backup into an empty store.
@@ -236,7 +236,7 @@ async fn verification_finds_every_changed_or_removed_record() {
     assert_eq!((verification.events, verification.pending, verification.problems.len()), (203, 0, 0));
     for (key, mut value) in app.store.records().into_iter().filter(|(key, _)| key.name().starts_with("audit")) {
         *value.last_mut().expect("a value") ^= 1;
-        app.store.write(Write::new(key.clone(), Expect::Anything, value, None), now).await.expect("a store");
+        app.store.put(key.clone(), value, None, now).await.expect("a store");
         assert!(!problems(&app).await.is_empty(), "changed: {key:?}");
         delete(&app, &key).await;
         assert!(!problems(&app).await.is_empty(), "removed: {key:?}");
@@ -263,7 +263,7 @@ async fn earlier_head_is_reported_as_a_rollback() {
     add(&app, Action::SignedIn, 1).await;
     let (key, head) = app.store.records().into_iter().find(|(key, _)| key.name() == "audit-chains").expect("a head");
     add(&app, Action::SignedIn, 1).await;
-    app.store.write(Write::new(key, Expect::Anything, head, None), app.now()).await.expect("a store");
+    app.store.put(key, head, None, app.now()).await.expect("a store");
     assert_eq!(problems(&app).await, ["activity-0: entry 2 is after the head, which was rolled back"]);
 }
 

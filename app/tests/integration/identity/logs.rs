@@ -109,7 +109,9 @@ async fn unreadable_record_error_omits_its_content() {
     let key = tables::user(ada.context.session.user).untyped();
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
     let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&key, &record, &SeededEntropy::new(7));
-    app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store");
+    assert!(
+        app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store").is_done()
+    );
     let reported = app.portal.users.load_session_state(&ada.context).await.internal_error().to_string();
     assert!(
         reported.contains("at user") && !reported.contains("older form") && !reported.contains("yron"),

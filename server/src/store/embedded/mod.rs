@@ -235,8 +235,8 @@ impl Store for EmbeddedStore {
         self.writer.run(move |tables| tables.commit(commit, now)).await
     }
 
-    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
-        Ok(self.take_if(key.clone(), expect, now).await?.is_some())
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
+        Ok(WriteOutcome::done_if(self.take_if(key.clone(), expect, now).await?.is_some()))
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
@@ -290,11 +290,11 @@ impl Store for EmbeddedStore {
         self.update(move |tables| tables.append(entry, now)).await
     }
 
-    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let log = log.clone();
         let before = before.to_vec();
         let after = after.to_vec();
-        self.update(move |tables| tables.replace_entries(&log, &before, &after)).await
+        self.update(move |tables| tables.replace_entries(&log, &before, &after)).await.map(WriteOutcome::done_if)
     }
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
@@ -373,7 +373,7 @@ mod tests {
         let now = Timestamp::from_secs(1);
         let key = |owner: &str| Key::new(Key::identity_slot(owner), "user");
         let insert = |owner: &str| Write::new(key(owner), Expect::Absent, vec![1], None);
-        store.write(insert("ada"), now).await.expect("a store");
+        assert!(store.write(insert("ada"), now).await.expect("a store").is_done());
         let (sender, journal) = channel::<Vec<Change>>();
         store.record_changes(Box::new(sender));
         let delete = RecordChange { key: key("ada"), expect: Expect::Anything, operation: Operation::Delete };
@@ -416,8 +416,8 @@ mod tests {
         let now = Timestamp::from_secs(1);
         let write = async |slot: &str| {
             let key = Key::new(slot, "probe");
-            store.write(Write::new(key.clone(), Expect::Anything, vec![1], None), now).await.expect("written");
-            assert!(store.delete(&key, Expect::Anything, now).await.expect("deleted"));
+            store.put(key.clone(), vec![1], None, now).await.expect("written");
+            assert!(store.remove(&key, now).await.expect("deleted"));
         };
         write(PORTAL_SLOT).await;
         assert!(store.was_idle());

@@ -32,7 +32,7 @@ use futures::future::{join, try_join_all};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT,
-    NewJob, Order, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, Write, WriteOutcome,
+    NewJob, Order, Revision, Scan, Scope, Store, StoreError, StoredValue, Tally, Window, WriteOutcome,
 };
 use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -172,7 +172,7 @@ impl RedisStore {
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
         let (kind, bytes, expires_at) = match content {
             Content::Record(record, expires_at) if key.index_position().is_some() => {
-                return self.write(Write::new(key, Expect::Anything, record.value, expires_at), now).await.map(drop);
+                return self.put(key, record.value, expires_at, now).await;
             }
             Content::Record(record, expires_at) => {
                 (Kind::Record, codec::encode_record(Revision(random()?), expires_at, &record.value), expires_at)
@@ -288,7 +288,7 @@ impl Store for RedisStore {
                 match record {
                     Some(record) => page.push((position, record)),
                     // The record has expired or was taken. This deletes nothing but its position.
-                    None => _ = self.delete(&range.key(&position), Expect::Absent, now).await?,
+                    None => self.delete(&range.key(&position), Expect::Absent, now).await?.ignore_conflict(),
                 }
             }
             if keys.len() < missing {
@@ -306,14 +306,14 @@ impl Store for RedisStore {
         Ok(if is_applied { WriteOutcome::Done(revision) } else { WriteOutcome::Conflict })
     }
 
-    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
         let mut keys = vec![self.names.name(Kind::Record, key)];
         let mut args = vec![time_arg(now), codec::encode_condition(expect)];
         if let Some((index, position)) = key.index_position() {
             keys.push(self.names.index(key.slot(), index));
             args.push(arg(position));
         }
-        self.run_replicated(&scripts::DELETE, keys, args).await
+        self.run_replicated(&scripts::DELETE, keys, args).await.map(WriteOutcome::done_if)
     }
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
@@ -400,10 +400,10 @@ impl Store for RedisStore {
         self.commit_on_primary(Commit { entries: vec![entry], ..Commit::default() }, now).await
     }
 
-    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
         let args = before.iter().chain(after).map(|entry| codec::bytes(&[entry])).collect();
         let replaced: i64 = self.run(&scripts::REPLACE_ENTRIES, vec![self.names.name(Kind::Log, log)], args).await?;
-        Ok(replaced == 1)
+        Ok(WriteOutcome::done_if(replaced == 1))
     }
 
     async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {

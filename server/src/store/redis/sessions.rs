@@ -12,7 +12,7 @@ use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
 use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::Clock;
+use postern_core::port::{Clock, WriteOutcome};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
@@ -66,7 +66,7 @@ impl RedisSessions {
 
 #[async_trait]
 impl SessionRecords for RedisSessions {
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<bool> {
+    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>> {
         let record = &self.record(id, &ciphertext, expires_at);
         let create = |sessions: RedisSessionStore<Client>| async move {
             let mut record = record.clone();
@@ -78,7 +78,7 @@ impl SessionRecords for RedisSessions {
         if id != record.id {
             self.remove(id).await?;
         }
-        Ok(id == record.id)
+        Ok(WriteOutcome::done_if(id == record.id))
     }
 
     async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {

@@ -156,7 +156,7 @@ async fn command_does_not_upgrade_an_older_store() {
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
     let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
-    store.write(older, SystemClock.now()).await.expect("a store");
+    assert!(store.write(older, SystemClock.now()).await.expect("a store").is_done());
     let output = postern.accounts(&["list"]).expect_err("another version");
     assert!(output.contains("the store has version 1"), "{output}");
     let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");

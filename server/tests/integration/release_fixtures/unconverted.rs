@@ -3,7 +3,7 @@
 use std::fs;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, Key, PORTAL_SLOT, Scope, StoredValue, Write};
+use postern_core::port::{Key, PORTAL_SLOT, Scope, StoredValue};
 
 use super::{BACKUP_FILE, Portal, StoreKind, UPGRADED_AT, fixture};
 
@@ -27,7 +27,7 @@ async fn contents(portal: &Portal) -> Vec<StoredValue> {
 
 async fn put(portal: &Portal, key: Key, value: &str) {
     let store = portal.process.store().await;
-    store.write(Write::new(key, Expect::Anything, value.into(), None), NOW).await.expect("a store");
+    store.put(key, value.into(), None, NOW).await.expect("a store");
 }
 
 fn assert_refused(portal: &Portal, args: &[&str]) {

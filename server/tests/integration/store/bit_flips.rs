@@ -16,7 +16,7 @@ async fn slow_bit_flips_in_data_file_do_not_panic() {
     let write = |name: u32| Write::new(Key::new("slot", name), Expect::Anything, vec![7; 400], None);
     let store = EmbeddedStore::open(dir.path()).expect("a store");
     for name in 0..100 {
-        store.write(write(name), NOW).await.expect("the store responds");
+        assert!(store.write(write(name), NOW).await.expect("the store responds").is_done());
     }
     drop(store);
     let original = std::fs::read(&path).expect("a file");

@@ -44,7 +44,7 @@ async fn write_one_of_each(store: &EmbeddedStore) {
         ttl: MINUTE,
     };
     let shared_key = Key::new("slot", "name");
-    store.write(insert("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds");
+    assert!(store.write(insert("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds").is_done());
     store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
     for value in [1, 2] {
@@ -90,7 +90,7 @@ async fn revisions_are_not_reused_after_reopening() {
             panic!("the record was deleted");
         };
         assert!(seen.insert(revision.0));
-        assert!(store.delete(&Key::new("slot", "a"), Expect::Anything, NOW).await.expect("the store responds"));
+        assert!(store.remove(&Key::new("slot", "a"), NOW).await.expect("the store responds"));
     }
 }
 
@@ -170,8 +170,8 @@ async fn sweep_removes_only_expired_values() {
     let dir = tempfile::tempdir().expect("a directory");
     let store = open(dir.path());
     write_one_of_each(&store).await;
-    store.write(insert("stays", None), NOW).await.expect("the store responds");
-    store.write(insert("later", Some(NOW + MINUTE * 2)), NOW).await.expect("the store responds");
+    assert!(store.write(insert("stays", None), NOW).await.expect("the store responds").is_done());
+    assert!(store.write(insert("later", Some(NOW + MINUTE * 2)), NOW).await.expect("the store responds").is_done());
     assert_eq!(store.sweep(NOW + MINUTE - Duration::from_millis(1)).await.expect("the store responds"), 0);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5);
     assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 0);
@@ -193,7 +193,7 @@ async fn rewritten_record_is_swept_at_its_new_expiry() {
     let store = open(dir.path());
     for expires_at in [Some(NOW + MINUTE), None, Some(NOW + MINUTE * 3)] {
         let rewrite = Write { expect: Expect::Anything, ..insert("a", expires_at) };
-        store.write(rewrite, NOW).await.expect("the store responds");
+        assert!(store.write(rewrite, NOW).await.expect("the store responds").is_done());
     }
     assert_eq!(store.sweep(NOW + MINUTE * 2).await.expect("the store responds"), 0);
     assert_eq!(store.sweep(NOW + MINUTE * 3).await.expect("the store responds"), 1);
@@ -290,7 +290,7 @@ async fn corrupt_row_fails_a_commit_whole_unless_it_is_replaced_without_a_condit
     let dir = tempfile::tempdir().expect("a directory");
     let store = open(dir.path());
     for name in ["a", "b"] {
-        store.write(insert(name, None), NOW).await.expect("the store responds");
+        assert!(store.write(insert(name, None), NOW).await.expect("the store responds").is_done());
     }
     drop(store);
     corrupt_rows(dir.path(), b'r');
@@ -303,7 +303,7 @@ async fn corrupt_row_fails_a_commit_whole_unless_it_is_replaced_without_a_condit
     let error = store.commit(commit(Expect::Absent), NOW).await.expect_err("a corrupt row").to_string();
     assert!(error.contains("corrupt"), "{error}");
     assert_eq!(store.load(&Key::new("slot", "new"), NOW).await.expect("the store responds"), None);
-    store.commit(commit(Expect::Anything), NOW).await.expect("the store responds");
+    assert!(store.commit(commit(Expect::Anything), NOW).await.expect("the store responds").is_done());
     let keys = ["new", "a", "b"].map(|name| Key::new("slot", name));
     let loaded = store.load_each(&keys, NOW).await.expect("no row is corrupt");
     assert!(matches!(loaded[..], [Some(_), Some(_), None]), "{loaded:?}");
@@ -347,7 +347,7 @@ async fn compaction_shrinks_the_file_and_keeps_live_records() {
     for name in 0..4 {
         assert!(store.load(&Key::new("slot", name), NOW).await.expect("the store responds").is_some(), "{name}");
     }
-    store.write(insert("after", None), NOW).await.expect("the store responds");
+    assert!(store.write(insert("after", None), NOW).await.expect("the store responds").is_done());
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]

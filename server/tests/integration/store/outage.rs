@@ -58,7 +58,7 @@ async fn wait_for_recovery(store: &RedisStore) {
 async fn calls_fail_while_redis_is_down_and_succeed_after_restart() {
     let mut server = RedisServer::start_durable();
     let store = connect(&server).await;
-    store.write(write("kept"), NOW).await.expect("the store responds");
+    assert!(store.write(write("kept"), NOW).await.expect("the store responds").is_done());
     server.stop();
     for _ in 0..3 {
         assert_calls_fail(&store).await;
@@ -75,7 +75,7 @@ async fn calls_fail_while_redis_is_down_and_succeed_after_restart() {
 async fn calls_fail_while_redis_hangs_and_succeed_after_it_resumes() {
     let server = RedisServer::start();
     let store = connect(&server).await;
-    store.write(write("kept"), NOW).await.expect("the store responds");
+    assert!(store.write(write("kept"), NOW).await.expect("the store responds").is_done());
     server.pause();
     for _ in 0..3 {
         assert_calls_fail(&store).await;
@@ -168,7 +168,7 @@ async fn assert_hung_connection_is_replaced(url: &str, proxy: &Proxy, pool_size:
     wait_for_recovery(&store).await;
     for number in 0..2 * pool_size {
         let write = Write { expect: Expect::Anything, ..write("again") };
-        store.write(write, NOW).await.unwrap_or_else(|error| panic!("write {number}: {error}"));
+        assert!(store.write(write, NOW).await.unwrap_or_else(|error| panic!("write {number}: {error}")).is_done());
     }
 }
 

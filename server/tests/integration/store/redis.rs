@@ -92,7 +92,7 @@ async fn commit_with_a_damaged_index_or_schedule_writes_nothing() {
 async fn foreign_score_in_an_index_is_an_error_and_hides_no_record() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    store.commit(commit_of([insert(listed("ada"))]), NOW).await.expect("the store responds");
+    assert!(store.commit(commit_of([insert(listed("ada"))]), NOW).await.expect("the store responds").is_done());
     let range = IndexRange {
         slot: Key::identity_slot("ada"),
         index: "list".to_owned(),
@@ -110,7 +110,7 @@ async fn foreign_score_in_an_index_is_an_error_and_hides_no_record() {
 async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    store.commit(commit_of([insert(listed("old"))]), NOW).await.expect("the store responds");
+    assert!(store.commit(commit_of([insert(listed("old"))]), NOW).await.expect("the store responds").is_done());
     let before = key_names(&server);
     assert_eq!(server.cli(&["config", "set", "maxmemory", "1"]), "OK");
     let check = RecordChange { key: listed("other"), expect: Expect::Absent, operation: Operation::Check };
@@ -125,7 +125,7 @@ async fn full_redis_refuses_a_commit_whole_unless_it_only_deletes() {
         assert!(error.contains("OOM"), "{error}");
         assert_eq!(key_names(&server), before);
     }
-    store.commit(deletion, NOW).await.expect("a deletion needs no memory");
+    assert!(store.commit(deletion, NOW).await.expect("a deletion needs no memory").is_done());
     assert_eq!(key_names(&server), BTreeSet::new());
 }
 
@@ -151,10 +151,13 @@ async fn only_expiring_values_have_a_ttl() {
     let event =
         LogEntry { log: shared_key.clone(), value: b"event".to_vec(), capacity: 3, expires_at: Some(NOW + MINUTE) };
     let write = Write::new(shared_key.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
-    store
-        .commit(Commit { entries: vec![event.clone()], ..Commit::from(write) }, NOW)
-        .await
-        .expect("the store responds");
+    assert!(
+        store
+            .commit(Commit { entries: vec![event.clone()], ..Commit::from(write) }, NOW)
+            .await
+            .expect("the store responds")
+            .is_done()
+    );
     store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
     store.count(&shared_key, &Window { limit: 3, span: MINUTE }, NOW).await.expect("the store responds");
     store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("the store responds");
@@ -164,7 +167,7 @@ async fn only_expiring_values_have_a_ttl() {
         .expect("the store responds");
     store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job");
     let persistent = commit_of(["stays", "stays too"].map(|name| insert(Key::new("slot", name))));
-    store.commit(persistent, NOW).await.expect("the store responds");
+    assert!(store.commit(persistent, NOW).await.expect("the store responds").is_done());
     store.tally(&Tally { key: Key::new("slot", "stays"), delta: 1, limit: 1 }).await.expect("the store responds");
 
     let keys = server.cli(&["keys", "*"]);
@@ -183,7 +186,7 @@ async fn already_expired_record_gets_a_short_ttl() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let write = Write::new(Key::new("slot", "a"), Expect::Absent, b"value".to_vec(), Some(NOW - MINUTE * 1_000));
-    store.write(write, NOW).await.expect("the store responds");
+    assert!(store.write(write, NOW).await.expect("the store responds").is_done());
     let ttl: i64 = server.cli(&["pttl", "postern:{slot}:r:a"]).parse().expect("a ttl");
     assert!((1..=60_000).contains(&ttl), "{ttl}");
 }
@@ -224,7 +227,12 @@ async fn writes_are_visible_to_other_instances() {
     let one = RedisStore::connect(&server.url()).await.expect("a connection");
     let other = RedisStore::connect(&server.url()).await.expect("a connection");
     let key = Key::new("slot", "a");
-    one.write(Write::new(key.clone(), Expect::Absent, b"one".to_vec(), None), NOW).await.expect("the store responds");
+    assert!(
+        one.write(Write::new(key.clone(), Expect::Absent, b"one".to_vec(), None), NOW)
+            .await
+            .expect("the store responds")
+            .is_done()
+    );
     assert_eq!(other.take(&key, NOW).await.expect("the store responds"), Some(b"one".to_vec()));
     assert_eq!(one.load(&key, NOW).await.expect("the store responds"), None);
 }
@@ -238,10 +246,13 @@ async fn primary_is_discovered_through_sentinel() {
     let sentinel = RedisServer::start_sentinel(&file);
     let url = format!("redis-sentinel://127.0.0.1:{}?sentinelServiceName=mymaster", sentinel.port());
     let store = RedisStore::connect(&url).await.expect("a connection");
-    store
-        .write(Write::new(Key::new("slot", "a"), Expect::Absent, b"one".to_vec(), None), NOW)
-        .await
-        .expect("the store responds");
+    assert!(
+        store
+            .write(Write::new(Key::new("slot", "a"), Expect::Absent, b"one".to_vec(), None), NOW)
+            .await
+            .expect("the store responds")
+            .is_done()
+    );
     assert_eq!(server.cli(&["exists", "postern:{slot}:r:a"]), "1");
 }
 
@@ -298,7 +309,7 @@ async fn corrupt_value_affects_only_its_own_key() {
     let error =
         store.tally(&Tally { key: key.clone(), delta: 1, limit: 9 }).await.expect_err("a damaged sum").to_string();
     assert!(error.contains("corrupt"), "{error}");
-    assert!(store.delete(&key, Expect::Anything, NOW).await.expect("the store responds"), "it can be removed");
+    assert!(store.remove(&key, NOW).await.expect("the store responds"), "it can be removed");
 }
 
 /// Starts a minimal fake Redis that reports this version. Returns its URL.
@@ -381,7 +392,7 @@ async fn stores_with_different_key_prefixes_are_isolated() {
     let other = open("o*e:").await;
     let key = Key::new("slot", "name");
     let write = Write::new(key.clone(), Expect::Absent, b"value".to_vec(), None);
-    one.write(write, NOW).await.expect("the store responds");
+    assert!(one.write(write, NOW).await.expect("the store responds").is_done());
     let job = NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, expires_at: NOW + MINUTE };
     one.enqueue(job, NOW).await.expect("the store responds");
     assert_eq!(other.load(&key, NOW).await.expect("the store responds"), None);
@@ -412,7 +423,7 @@ async fn documented_acl_is_sufficient() {
     let url = server.url().replace("redis://", "redis://postern:secret@");
     let store = RedisStore::connect(&url).await.expect("a connection");
     let write = Write::new(Key::new("slot", "name"), Expect::Absent, b"value".to_vec(), None);
-    store.write(write, NOW).await.expect("the store responds");
+    assert!(store.write(write, NOW).await.expect("the store responds").is_done());
     store.ping().await.expect("it is ready");
     store.probe().await.expect("it has every right");
     assert_eq!(server.cli(&["dbsize"]), "1", "the probe leaves nothing behind");

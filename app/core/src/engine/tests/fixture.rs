@@ -13,7 +13,7 @@ use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
 use crate::model::{
     FactorId, FactorKind, FactorRecord, FactorState, FactorStrength, Hint, Refusal, Secret, Timestamp, User,
 };
-use crate::port::{self, Commit, Expect, Key, LogEntry, Store, StoreError, WriteOutcome};
+use crate::port::{self, Commit, Key, LogEntry, Store, StoreError, WriteOutcome};
 use crate::rules::throttle::Policy;
 use crate::seal::Sealer;
 use crate::testing::{MemoryStore, SeededEntropy};
@@ -160,11 +160,7 @@ impl Context {
             factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),
         };
         let user = User { factors: factors.to_vec(), ..User::default() };
-        context
-            .records
-            .write(&context.user_key, Expect::Absent, &user, Some(NOW + USER_TTL), NOW)
-            .await
-            .expect("a write");
+        context.records.create(&context.user_key, &user, Some(NOW + USER_TTL), NOW).await.expect("a write");
         context
     }
 

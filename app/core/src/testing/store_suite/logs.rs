@@ -21,7 +21,7 @@ pub async fn entries_are_replaced_only_if_the_log_has_not_changed(store: SharedS
     }
     let replace = async |before: &[u8], after: &[u8]| {
         let [before, after] = [before, after].map(|values| values.iter().map(|value| vec![*value]).collect::<Vec<_>>());
-        store.replace_entries(&key("log"), &before, &after).await.expect("store call")
+        store.replace_entries(&key("log"), &before, &after).await.expect("store call").is_done()
     };
     for changed in [&[1, 2][..], &[2], &[2, 1, 0]] {
         assert!(!replace(changed, changed).await, "{changed:?}");

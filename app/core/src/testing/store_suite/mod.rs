@@ -60,7 +60,7 @@ macro_rules! store_suite {
                 one_of_fifty_concurrent_replacements_succeeds,
                 twenty_concurrent_writers_lose_no_increment,
                 delete_removes_only_a_record_that_meets_the_condition,
-                one_of_fifty_concurrent_deletes_returns_true,
+                one_of_fifty_concurrent_deletes_succeeds,
                 take_returns_a_live_record_once,
                 one_of_fifty_concurrent_takes_gets_the_record,
                 one_of_concurrent_takes_and_deletes_succeeds,
@@ -269,10 +269,16 @@ mod tests {
     async fn full_memory_store_accepts_only_commits_that_add_nothing() {
         let store = MemoryStore::default();
         let insert = write("a", Expect::Absent, b"one");
-        store.write(insert.clone(), NOW).await.expect("a store");
+        assert!(store.write(insert.clone(), NOW).await.expect("a store").is_done());
         store.set_full(true);
         let delete = RecordChange { key: insert.key.clone(), expect: Expect::Anything, operation: Operation::Delete };
-        store.commit(Commit { records: vec![delete], ..Commit::default() }, NOW).await.expect("a deletion");
+        assert!(
+            store
+                .commit(Commit { records: vec![delete], ..Commit::default() }, NOW)
+                .await
+                .expect("a deletion")
+                .is_done()
+        );
         store.write(insert, NOW).await.expect_err("the store is full");
         assert!(store.records().is_empty());
     }

@@ -53,9 +53,9 @@ pub async fn page_skips_expired_deleted_and_taken_records(store: SharedStore) {
     for position in ["b", "c", "d", "e", "f"] {
         insert(&store, key(position), None).await;
     }
-    assert!(store.delete(&key("b"), Expect::Anything, NOW).await.expect("store call"));
+    assert!(store.remove(&key("b"), NOW).await.expect("store call"));
     assert!(store.take(&key("c"), NOW).await.expect("store call").is_some());
-    assert!(!store.delete(&key("d"), Expect::Absent, NOW).await.expect("store call"));
+    assert!(!store.delete(&key("d"), Expect::Absent, NOW).await.expect("store call").is_done());
     assert_eq!(page(&store, Ascending, None, 2).await, ["d", "e"]);
     insert(&store, key("c"), None).await;
     assert_eq!(page(&store, Ascending, None, 2).await, ["c", "d"]);

@@ -103,7 +103,7 @@ pub async fn revision_is_never_reused_after_a_delete(store: SharedStore) {
         let revision = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
         assert!(seen.insert(revision.0), "round {round}");
         if round % 2 == 0 {
-            assert!(store.delete(&key("a"), Expect::Revision(revision), NOW).await.expect("store call"));
+            assert!(store.delete(&key("a"), Expect::Revision(revision), NOW).await.expect("store call").is_done());
         } else {
             assert!(store.take(&key("a"), NOW).await.expect("store call").is_some());
         }
@@ -112,11 +112,11 @@ pub async fn revision_is_never_reused_after_a_delete(store: SharedStore) {
 
 pub async fn write_conflicts_with_a_recreated_record(store: SharedStore) {
     let loaded = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
-    assert!(store.delete(&key("a"), Expect::Anything, NOW).await.expect("store call"));
+    assert!(store.remove(&key("a"), NOW).await.expect("store call"));
     write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
     let slow = store.write(write("a", Expect::Revision(loaded), b"slow"), NOW).await.expect("store call");
     assert_eq!(slow, WriteOutcome::Conflict);
-    assert!(!store.delete(&key("a"), Expect::Revision(loaded), NOW).await.expect("store call"));
+    assert!(!store.delete(&key("a"), Expect::Revision(loaded), NOW).await.expect("store call").is_done());
 }
 
 pub async fn one_of_fifty_concurrent_inserts_succeeds(store: SharedStore) {
@@ -163,24 +163,24 @@ pub async fn twenty_concurrent_writers_lose_no_increment(store: SharedStore) {
 }
 
 pub async fn delete_removes_only_a_record_that_meets_the_condition(store: SharedStore) {
-    let delete = async |expect, now| store.delete(&key("a"), expect, now).await.expect("store call");
+    let delete = async |expect, now| store.delete(&key("a"), expect, now).await.expect("store call").is_done();
     assert!(!delete(Expect::Anything, NOW).await, "nothing was there");
     let revision = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
     assert!(!delete(Expect::Absent, NOW).await, "the record exists");
     assert!(!delete(Expect::Revision(Revision(revision.0 ^ 1)), NOW).await);
     assert!(!delete(Expect::Anything, NOW + MINUTE).await, "the record has expired");
     let revision = write_ok(&store, write("b", Expect::Absent, b"two"), NOW).await;
-    assert!(store.delete(&key("b"), Expect::Revision(revision), NOW).await.expect("store call"));
+    assert!(store.delete(&key("b"), Expect::Revision(revision), NOW).await.expect("store call").is_done());
     assert_eq!(value(&store, &key("b"), NOW).await, None);
 }
 
-pub async fn one_of_fifty_concurrent_deletes_returns_true(store: SharedStore) {
+pub async fn one_of_fifty_concurrent_deletes_succeeds(store: SharedStore) {
     for expect_revision in [false, true] {
         let revision = write_ok(&store, write("a", Expect::Absent, b"one"), NOW).await;
         let expect = if expect_revision { Expect::Revision(revision) } else { Expect::Anything };
         let results = run_concurrently(50, |_| {
             let store = store.clone();
-            async move { store.delete(&key("a"), expect, NOW).await.expect("store call") }
+            async move { store.delete(&key("a"), expect, NOW).await.expect("store call").is_done() }
         })
         .await;
         assert_eq!(results.iter().filter(|deleted| **deleted).count(), 1);
@@ -215,7 +215,7 @@ pub async fn one_of_concurrent_takes_and_deletes_succeeds(store: SharedStore) {
             if task_id % 2 == 0 {
                 store.take(&key("a"), NOW).await.expect("store call").is_some()
             } else {
-                store.delete(&key("a"), Expect::Anything, NOW).await.expect("store call")
+                store.remove(&key("a"), NOW).await.expect("store call")
             }
         }
     })

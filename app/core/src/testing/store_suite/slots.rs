@@ -25,7 +25,7 @@ pub async fn slot_listing_filters_by_record_name_and_expiry(store: SharedStore) 
     put(&store, "written twice", "here", None).await;
     put(&store, "elsewhere", "there", None).await;
     put(&store, "deleted", "here", None).await;
-    assert!(store.delete(&Key::new("deleted", "here"), Expect::Anything, NOW).await.expect("store call"));
+    assert!(store.remove(&Key::new("deleted", "here"), NOW).await.expect("store call"));
     assert_eq!(slots(&store, "here", NOW + MINUTE - MILLISECOND).await, ["ends", "stays", "written twice"]);
     assert_eq!(slots(&store, "here", NOW + MINUTE).await, ["stays", "written twice"]);
     assert_eq!(slots(&store, "there", NOW).await, ["elsewhere"]);
@@ -85,7 +85,7 @@ pub async fn store_with_only_excepted_records_counts_as_empty(store: SharedStore
     assert!(!is_vacant(&known[1..]).await);
     put(&store, "first", "b", None).await;
     assert!(!is_vacant(&known).await);
-    assert!(store.delete(&Key::new("first", "b"), Expect::Anything, NOW).await.expect("store call"));
+    assert!(store.remove(&Key::new("first", "b"), NOW).await.expect("store call"));
     assert!(is_vacant(&known).await);
     store.attempt(&known[0], &POLICY, &known[0], NOW).await.expect("store call");
     assert!(!is_vacant(&known).await, "only records are excepted, not counts");
@@ -130,7 +130,7 @@ pub async fn scan_and_import_round_trip(store: SharedStore) {
 
     // Delete the scanned values, then import them back into the same store.
     for value in &all {
-        store.delete(&value.key, Expect::Anything, NOW).await.expect("store call");
+        store.remove(&value.key, NOW).await.expect("store call");
     }
     store.reset_attempts(&shared_key).await.expect("store call");
     store.tally(&Tally { key: shared_key.clone(), delta: i64::MIN, limit: 0 }).await.expect("store call");

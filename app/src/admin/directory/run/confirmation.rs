@@ -54,7 +54,7 @@ impl DirectoryRun {
             operator.authorise_again(&mut tx).await?;
             self.active.stage_confirmation(&mut tx).await?;
             operator.audit.stage(&mut tx, operator.event(Action::DirectoryConfirmed).detail(changes))?;
-            if tx.commit().await? {
+            if tx.commit().await?.is_done() {
                 return Ok(());
             }
         }

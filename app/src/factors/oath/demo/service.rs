@@ -16,7 +16,6 @@ use postern_core::factor::{hotp, totp};
 use postern_core::model::{
     DeviceId, FactorId, FactorKind, FactorRecord, Refusal, Secret, SessionContext, Timestamp, UserId,
 };
-use postern_core::port::Expect;
 
 /// How long a browser's entries are kept after their last change.
 pub(super) const ENTRY_TTL: Duration = Duration::from_hours(90 * 24);
@@ -184,10 +183,7 @@ impl DemoAuthenticator {
         change(&mut entries);
         entries.truncate(MAX_ENTRIES);
         let now = backend.now();
-        backend
-            .records
-            .write(&tables::entries(browser), Expect::Anything, &entries, Some(now + ENTRY_TTL), now)
-            .await?;
+        backend.records.put(&tables::entries(browser), &entries, Some(now + ENTRY_TTL), now).await?;
         Ok(browser)
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use postern_app::admin::AdminRefusal;
 use postern_app::gate::UseCaseError;
 use postern_app::users::tables;
-use postern_core::port::{Expect, Key, Store as _, Write};
+use postern_core::port::{Key, Store as _};
 use serde_json::json;
 
 use super::setup::{
@@ -178,10 +178,7 @@ async fn restore_over_a_store_that_has_lost_data_does_not_revive_a_deleted_group
     let backup = back_up(&app.portal, app.now()).await;
     app.portal.admin.delete_group(&group("staff")).await.done();
     // Once an account is missing, a restore takes no missing record for a deleted one.
-    app.store
-        .delete(&tables::user(bob.context.session.user).untyped(), Expect::Anything, app.now())
-        .await
-        .expect("a store");
+    app.store.remove(&tables::user(bob.context.session.user).untyped(), app.now()).await.expect("a store");
     restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
     let restored = app.second_instance().await;
     assert_eq!(groups(&restored).await, []);
@@ -194,7 +191,7 @@ async fn member_of_a_corrupt_group_is_admitted_nowhere_and_stays_a_member() {
     let bob = member(&app, BOB, &[]).await;
     let id = app.portal.admin.groups().await.done().remove(0).id;
     let key = Key::ordered(Key::identity_slot("applications"), "group", &id);
-    app.store.write(Write::new(key, Expect::Anything, b"corrupt".to_vec(), None), app.now()).await.expect("a store");
+    app.store.put(key, b"corrupt".to_vec(), None, app.now()).await.expect("a store");
     add(&app, json!({})).await.done();
     app.portal.admin.add_to_group(&CAROL, &group("staff")).await.done();
     let result = pass(&carol, WIKI).await;
