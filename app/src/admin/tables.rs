@@ -1,6 +1,6 @@
 //! What the status routes, test emails and the overview store.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Network, Timestamp, UserId};
 use postern_core::port::{Key, PORTAL_SLOT};
 use serde::{Deserialize, Serialize};
@@ -16,12 +16,12 @@ pub struct LogFilter {
 
 /// The latest log filter.
 pub(super) fn log_filter() -> RecordKey<LogFilter> {
-    RecordKey::new(PORTAL_SLOT, "log-filter")
+    RecordKey::new(PORTAL_SLOT, "log-filter", 2 * KIB)
 }
 
 /// Exists once an administrator has hidden the set-up checklist.
 pub(super) fn checklist_hidden() -> RecordKey<()> {
-    RecordKey::new(PORTAL_SLOT, "checklist-hidden")
+    RecordKey::new(PORTAL_SLOT, "checklist-hidden", KIB)
 }
 
 /// The counter of a network's attempts at the admin password.
@@ -31,7 +31,7 @@ pub(super) fn password_attempts(backend: &Backend, network: Network) -> Key {
 
 /// When the mail server last accepted a test email.
 pub(super) fn email_tested() -> RecordKey<Timestamp> {
-    RecordKey::new(PORTAL_SLOT, "email-tested")
+    RecordKey::new(PORTAL_SLOT, "email-tested", KIB)
 }
 
 /// The window of an operator's test emails. Operators without an account share one.

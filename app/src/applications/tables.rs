@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Group, GroupId, Timestamp};
 use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
@@ -52,7 +52,8 @@ fn first_page(index: &str) -> IndexRange {
 
 /// A stored application.
 pub(crate) fn application(id: &str) -> RecordKey<Application<GroupId>> {
-    RecordKey::ordered(slot(), APPLICATIONS, id)
+    // Room for 50 members of 254 bytes, and 20 path rules with as many each.
+    RecordKey::ordered(slot(), APPLICATIONS, id, 320 * KIB)
 }
 
 /// The first page of the stored applications.
@@ -62,7 +63,8 @@ pub(super) fn applications() -> IndexRange {
 
 /// A group, or `None` as the tombstone of a deleted one.
 pub(crate) fn group(id: GroupId) -> RecordKey<Option<Group>> {
-    RecordKey::ordered(slot(), GROUPS, id)
+    // Room for a name, and a description of 200 characters.
+    RecordKey::ordered(slot(), GROUPS, id, 2 * KIB)
 }
 
 /// The first page of the groups.
@@ -72,25 +74,25 @@ pub(super) fn groups() -> IndexRange {
 
 /// A record that is overwritten with every change to an application or a group. Only its revision matters.
 pub(super) fn marker() -> RecordKey<()> {
-    RecordKey::new(slot(), "catalog-changed")
+    RecordKey::new(slot(), "catalog-changed", KIB)
 }
 
 /// What the configuration files declared when they were last audited.
 pub(super) fn declared_applications() -> RecordKey<DeclaredApplications> {
-    RecordKey::new(slot(), "declared-applications")
+    RecordKey::new(slot(), "declared-applications", 1024 * KIB)
 }
 
 /// When an application last reached the portal.
 pub(super) fn last_request(id: &str) -> RecordKey<Timestamp> {
-    RecordKey::new(slot(), format_args!("application-used/{id}"))
+    RecordKey::new(slot(), format_args!("application-used/{id}"), KIB)
 }
 
 /// The log of the accounts that an application has last refused.
 pub(super) fn refused_accounts(id: &str) -> RecordKey<RefusedRequest> {
-    RecordKey::new(slot(), format_args!("application-refusal/account/{id}"))
+    RecordKey::new(slot(), format_args!("application-refusal/account/{id}"), 2 * KIB)
 }
 
 /// The log of an application's other refusals. Strangers can cause these, and must not push out the former.
 pub(crate) fn refused_requests(id: &str) -> RecordKey<RefusedRequest> {
-    RecordKey::new(slot(), format_args!("application-refusal/request/{id}"))
+    RecordKey::new(slot(), format_args!("application-refusal/request/{id}"), 2 * KIB)
 }

@@ -124,7 +124,7 @@ pub(crate) fn merge_after_restore<'a>(
             }
         }
         if let (Content::Record(record, _), Ok(sealed)) =
-            (&mut value.content, records::seal(sealer, &key, &head, entropy))
+            (&mut value.content, records::seal(sealer, &tables::head(), &head, entropy))
         {
             record.value = sealed;
         }

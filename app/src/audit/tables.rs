@@ -1,6 +1,6 @@
 //! What the audit log stores. All of it is identity data, so that an event can join the commit of its change.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::port::{IndexRange, Key, Order};
 
 use super::chain::{Head, Segment, Unlogged};
@@ -27,12 +27,13 @@ pub(crate) fn initial_key() -> Key {
 
 /// Where each chain begins and ends.
 pub(super) fn head() -> RecordKey<Head> {
-    RecordKey::new(slot(), "audit-chains")
+    // Room for the ends of 33 hash chains, and the sign-ins of 92 days.
+    RecordKey::new(slot(), "audit-chains", 32 * KIB)
 }
 
 /// An event that is not in a chain yet.
 pub(super) fn pending(id: &str) -> RecordKey<PackedEvent> {
-    RecordKey::ordered(slot(), PENDING, id)
+    RecordKey::ordered(slot(), PENDING, id, 4 * KIB)
 }
 
 /// A page of the pending events, by id.
@@ -42,7 +43,8 @@ pub(super) fn pending_range(order: Order, after: Option<String>, limit: usize) -
 
 /// The segment of a chain that begins with this event.
 pub(super) fn segment(chain: &str, first_id: &str) -> RecordKey<Segment> {
-    RecordKey::ordered(slot(), format_args!("{SEGMENT}/{chain}"), first_id)
+    // Room for 8,000 bytes of audit events, and their place in a chain.
+    RecordKey::ordered(slot(), format_args!("{SEGMENT}/{chain}"), first_id, 16 * KIB)
 }
 
 /// A page of the segments of a chain, by the id of their first event.
@@ -58,7 +60,8 @@ pub(super) fn parse_segment(key: &Key) -> Option<(&str, &str)> {
 
 /// The events that one commit has chained, until they are in the process log. `id` is that of one of them.
 pub(super) fn unlogged(id: &str) -> RecordKey<Unlogged> {
-    RecordKey::ordered(slot(), UNLOGGED, id)
+    // Room for 250 events.
+    RecordKey::ordered(slot(), UNLOGGED, id, 1024 * KIB)
 }
 
 /// The oldest [`unlogged`] records.

@@ -4,7 +4,7 @@
 //! the audit log. Everything that grows with a client's traffic is spread over the cluster. Its users and their
 //! credential index can be found and decrypted only with the API secret, so no upgrade can rename them.
 
-use postern_core::engine::{self, RecordKey};
+use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::{security_key, totp};
 use postern_core::model::{ApiKey, Client, ClientId, EmailAddress, FactorKind, Network, Timestamp, User};
 use postern_core::port::{IndexRange, Key, Order};
@@ -35,6 +35,14 @@ impl UserKind {
         match self {
             Self::Totp => format!("totp/{}", client.id),
             Self::SecurityKeys => format!("keys/{}", client.id),
+        }
+    }
+
+    const fn max_bytes(self) -> usize {
+        match self {
+            Self::Totp => 4 * KIB,
+            // Room for 20 keys of 3 KiB.
+            Self::SecurityKeys => 128 * KIB,
         }
     }
 
@@ -74,7 +82,7 @@ pub(super) fn api_key_hash(lookup: &LookupKey, api_key: &str) -> String {
 
 /// The client with this [hash](api_key_hash).
 pub(super) fn client(api_key_hash: &str) -> RecordKey<Client> {
-    RecordKey::ordered(Key::identity_slot(CLIENTS), CLIENT, api_key_hash)
+    RecordKey::ordered(Key::identity_slot(CLIENTS), CLIENT, api_key_hash, 4 * KIB)
 }
 
 /// A page of all clients, in the order of their hashes.
@@ -85,7 +93,8 @@ pub(super) fn clients(after: Option<String>, limit: usize) -> IndexRange {
 /// The activated API keys of an address. A rotated client expires and leaves its entry behind, and its key can be
 /// imported for another address, so readers check the owner.
 pub(super) fn owned_keys(lookup: &LookupKey, owner: &EmailAddress) -> RecordKey<Vec<ApiKey>> {
-    RecordKey::new(Key::identity_slot(lookup.name("address", &owner.normalized())), "clients")
+    // Room for 50 keys.
+    RecordKey::new(Key::identity_slot(lookup.name("address", &owner.normalized())), "clients", 16 * KIB)
 }
 
 /// The rate limit window for the API keys that one network requests for a mailbox.
@@ -100,12 +109,12 @@ pub(super) fn usage(api_key_hash: &str, counter: &str) -> Key {
 
 /// The log of a client's users with a long back-off. Each entry is the slot of a user.
 pub(super) fn backoff(api_key_hash: &str) -> RecordKey<String> {
-    RecordKey::new(api_key_hash, "backoff")
+    RecordKey::new(api_key_hash, "backoff", KIB)
 }
 
 /// A user of a client. `slot` is the user's id, hashed with the client's index key.
 pub(super) fn user(client: &Client, kind: UserKind, slot: &str) -> RecordKey<User> {
-    RecordKey::new(slot, kind.record_name(client))
+    RecordKey::new(slot, kind.record_name(client), kind.max_bytes())
 }
 
 /// The counter of a user's failed attempts.
@@ -115,7 +124,7 @@ pub(super) fn attempts(kind: UserKind, slot: &str) -> Key {
 
 /// The user who has a security key. `index` is the client's index key.
 pub(super) fn credential(client: &Client, index: &LookupKey, qualified_id: &str) -> RecordKey<IndexEntry> {
-    RecordKey::new(index.name("credential", qualified_id), credential_index(client))
+    RecordKey::new(index.name("credential", qualified_id), credential_index(client), KIB)
 }
 
 /// A user or an index entry that a scan for `name` has found in `slot`.
@@ -125,5 +134,5 @@ pub(super) fn scanned(slot: &str, name: &str) -> Key {
 
 /// The associated data of the keys of `other`, which `client` keeps in its record during their rotation.
 pub(super) fn wrapped_keys(client: ClientId, other: ClientId) -> RecordKey<DerivedKeys> {
-    RecordKey::new(client, format_args!("rotation/{other}"))
+    RecordKey::new(client, format_args!("rotation/{other}"), KIB)
 }

@@ -1,6 +1,6 @@
 //! The store keys of directory runs. What an account keeps of its entry is part of the account.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::port::Key;
 
 use super::records::{History, Lease};
@@ -13,14 +13,16 @@ fn slot() -> String {
 
 /// Exists while a run is in progress.
 pub(super) fn lease() -> RecordKey<Lease> {
-    RecordKey::new(slot(), "directory-lease")
+    RecordKey::new(slot(), "directory-lease", KIB)
 }
 
 pub(super) fn history() -> RecordKey<History> {
-    RecordKey::new(slot(), "directory-history")
+    // Room for 20 directory runs, and the number of members of 5,000 groups.
+    RecordKey::new(slot(), "directory-history", 256 * KIB)
 }
 
 /// The report of the latest run that has made a plan.
 pub(super) fn report() -> RecordKey<Report> {
-    RecordKey::new(slot(), "directory-report")
+    // Room for six lists of 256 KiB.
+    RecordKey::new(slot(), "directory-report", 1600 * KIB)
 }

@@ -3,7 +3,7 @@
 use super::job::EmailJob;
 use super::notification::Digest;
 use super::report_ticket::ReportTicket;
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceId, Email, EmailAddress, EventKind, Network, SessionHandle, Timestamp, User};
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
@@ -12,27 +12,31 @@ const SLOT: &str = "emails";
 
 /// The associated data of a queued job.
 pub(crate) fn job() -> RecordKey<EmailJob> {
-    RecordKey::new(SLOT, "email")
+    RecordKey::new(SLOT, "email", 32 * KIB)
 }
 
 /// The associated data of a "This wasn't me" link. It is that of version 0.1.0, whose links are still in mailboxes.
 pub(super) fn report_ticket() -> RecordKey<ReportTicket> {
-    RecordKey::new("letters", "this-was-not-me")
+    RecordKey::new("letters", "this-was-not-me", KIB)
 }
 
 /// The account that a job names.
 pub(super) const fn account(key: Key) -> RecordKey<User> {
-    RecordKey::of(key)
+    RecordKey::of(key, User::MAX_BYTES)
 }
 
 /// The log of the emails that a session of the demo has requested.
 pub(super) fn outbox(session: SessionHandle) -> RecordKey<Email> {
-    RecordKey::new(session, "outbox")
+    RecordKey::new(session, "outbox", 32 * KIB)
 }
 
 /// The notifications to an address that are sent as one email at `period_end`.
 pub(super) fn digest(lookup: &LookupKey, to: &EmailAddress, period_end: Timestamp) -> RecordKey<Digest> {
-    RecordKey::new(Key::identity_slot(recipient(lookup, to)), format_args!("digest/{}", period_end.as_millis()))
+    RecordKey::new(
+        Key::identity_slot(recipient(lookup, to)),
+        format_args!("digest/{}", period_end.as_millis()),
+        64 * KIB,
+    )
 }
 
 /// The window whose end is the end of an address's digest period.
@@ -67,7 +71,7 @@ pub(super) fn mass_emails(lookup: &LookupKey, to: &EmailAddress) -> Key {
 
 /// When the mail server last accepted an email.
 pub(super) fn last_sent() -> RecordKey<Timestamp> {
-    RecordKey::new(SLOT, "email-sent")
+    RecordKey::new(SLOT, "email-sent", KIB)
 }
 
 /// The window of all emails of the portal.

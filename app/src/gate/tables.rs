@@ -1,6 +1,6 @@
 //! The store keys of the gate, and the associated data of its encrypted tokens.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::UserId;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
@@ -11,12 +11,12 @@ const GATE: &str = "gate";
 
 /// What a one-time code is exchanged for.
 pub(super) fn code(lookup: &LookupKey, code: &str) -> RecordKey<Grant> {
-    RecordKey::new(lookup.name("gate code", code), "gate-code")
+    RecordKey::new(lookup.name("gate code", code), "gate-code", 6 * KIB)
 }
 
 /// The associated data of the gate cookie for a domain.
 pub(super) fn pass(domain: &str) -> RecordKey<Pass> {
-    RecordKey::new(GATE, format_args!("gate-pass/{domain}"))
+    RecordKey::new(GATE, format_args!("gate-pass/{domain}"), KIB)
 }
 
 /// Identifies the value of a gate cookie in the cache of decrypted ones. It is never stored.
@@ -31,5 +31,5 @@ pub(super) fn level_prompts(account: UserId) -> Key {
 
 /// The associated data of a ticket.
 pub(super) fn ticket() -> RecordKey<Ticket> {
-    RecordKey::new(GATE, "gate-return")
+    RecordKey::new(GATE, "gate-return", 5 * KIB)
 }

@@ -1,7 +1,7 @@
 //! The inventory of hardware tokens, and its store keys.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::UserId;
 use postern_core::port::{IndexRange, Key, Order};
 use postern_core::seal::LookupKey;
@@ -29,7 +29,7 @@ pub(crate) struct InventoryRecord {
 
 /// A token. Serial numbers are printed on tokens, so they need no hashing.
 pub(crate) fn token(serial: &str) -> RecordKey<InventoryRecord> {
-    RecordKey::ordered(Key::identity_slot(OWNER), INDEX, serial)
+    RecordKey::ordered(Key::identity_slot(OWNER), INDEX, serial, 2 * KIB)
 }
 
 /// A page of the inventory, ordered by serial number.
@@ -40,5 +40,5 @@ pub(super) fn tokens(after: Option<String>, limit: usize) -> IndexRange {
 /// The serial number of the token that has a seed. Two tokens with one seed would accept codes twice.
 pub(crate) fn seed(lookup: &LookupKey, state: &TokenState) -> RecordKey<String> {
     let hash = lookup.hash("token seed", &[state.key().secret.expose()]);
-    RecordKey::new(Key::identity_slot(BASE64URL_NOPAD.encode(&hash)), "hardware-token-seed")
+    RecordKey::new(Key::identity_slot(BASE64URL_NOPAD.encode(&hash)), "hardware-token-seed", KIB)
 }

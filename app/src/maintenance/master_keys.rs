@@ -8,7 +8,6 @@ use super::version::OpenError;
 use crate::backend::portal_key;
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
 use postern_core::port::{Expect, Key, Store, StoreError, Write, WriteOutcome};
-use postern_core::rules::record_sizes;
 use postern_core::seal::Sealer;
 
 /// How long retired master keys remain required for data that is not re-encrypted: sessions, emails and links. One day
@@ -20,13 +19,40 @@ const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as
 /// Name prefixes of records encrypted with a client's API secret.
 const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
 
-pub(super) fn is_sealed_by_client(name: &str) -> bool {
-    CLIENT_RECORD_KINDS.contains(&name.split('/').next().unwrap_or(name))
+/// Name prefixes of the values that are written without a `RecordKey`, and that neither a rotation nor a restore
+/// decrypts. If one is missing here, both report it as unreadable.
+const RAW_KINDS: [&str; 14] = [
+    // Not encrypted.
+    "checkpoints",
+    "deletions",
+    "emptied",
+    "instance",
+    "master-keys",
+    "probe",
+    "quorum-over",
+    "rebuild-needed",
+    "restored",
+    "rotated",
+    "version",
+    // Re-encrypted when the store is opened.
+    "canary",
+    "lookup-key",
+    // A session, which ends with its master key.
+    "record",
+];
+
+fn kind(name: &str) -> &str {
+    name.split(['/', ':']).next().unwrap_or(name)
 }
 
-/// Returns whether records and log entries with this name are encrypted with a master key.
+pub(super) fn is_sealed_by_client(name: &str) -> bool {
+    CLIENT_RECORD_KINDS.contains(&kind(name))
+}
+
+/// Returns whether records and log entries with this name are encrypted with a master key. That is the default, so a
+/// rotation cannot overlook a new kind of record.
 pub(super) fn is_sealed_by_portal(name: &str) -> bool {
-    record_sizes::max_bytes(name).is_some() && !is_sealed_by_client(name)
+    !RAW_KINDS.contains(&kind(name)) && !is_sealed_by_client(name)
 }
 
 /// A master key that stored records depend on.

@@ -20,7 +20,7 @@ use crate::audit;
 use crate::backend::{CODE_REPLAY_WINDOW, MAX_CONCURRENT_WRITES, portal_key};
 use crate::users::tables::{self, DELETIONS_LIMITS, USER};
 use crate::users::{FactorMethod, address_of};
-use postern_core::engine::{InternalError, Result, records};
+use postern_core::engine::{InternalError, RecordKey, Result, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{EmailAddress, Timestamp, User, UserId};
 use postern_core::port::{Content, Entropy, Key, LogEntry, PORTAL_SLOT, Scope, Store, StoreError, StoredValue, Tally};
@@ -382,7 +382,8 @@ impl Restorer {
                 if is_stale {
                     self.invalidate_stale_credentials(&mut user)?;
                 }
-                record.value = records::seal(&self.sealer, key, &user, &*self.entropy)?;
+                let key = RecordKey::of(key.clone(), User::MAX_BYTES);
+                record.value = records::seal(&self.sealer, &key, &user, &*self.entropy)?;
                 return Ok(user.account.as_ref().and(address_of(&user)?));
             }
             Content::Record(record, _) => std::slice::from_ref(&record.value),

@@ -1,7 +1,7 @@
 //! The store keys of the TLS certificate that is obtained by ACME (RFC 8555), and of the markers that keep
 //! demos and real portals apart.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::Key;
 use serde::{Deserialize, Serialize};
@@ -31,31 +31,31 @@ pub struct AcmeAccount {
 
 /// The most recently issued certificate.
 pub(super) fn certificate() -> RecordKey<IssuedCertificate> {
-    RecordKey::new(SLOT, "certificate")
+    RecordKey::new(SLOT, "certificate", 64 * KIB)
 }
 
 /// The account at the certificate authority.
 pub(super) fn authority_account() -> RecordKey<AcmeAccount> {
-    RecordKey::new(SLOT, "certificate-authority")
+    RecordKey::new(SLOT, "certificate-authority", 8 * KIB)
 }
 
 /// When the lease for ordering a certificate was taken. The record expires with the lease.
 pub(super) fn order_lease() -> RecordKey<Timestamp> {
-    RecordKey::new(SLOT, "certificate-order")
+    RecordKey::new(SLOT, "certificate-order", KIB)
 }
 
 /// The key authorization for an HTTP-01 token.
 pub(super) fn challenge(token: &str) -> RecordKey<String> {
-    RecordKey::new(SLOT, format_args!("certificate-challenge/{token}"))
+    RecordKey::new(SLOT, format_args!("certificate-challenge/{token}"), KIB)
 }
 
 /// Exists if the store has held the sample company or the demo's administrator. As identity data, it survives the
 /// restore of an older backup together with the accounts.
 pub(super) fn demo_marker() -> RecordKey<()> {
-    RecordKey::new(Key::identity_slot("demo"), "demo-marker")
+    RecordKey::new(Key::identity_slot("demo"), "demo-marker", KIB)
 }
 
 /// Exists if a portal other than the demo has opened the store, or if its contents come from version 0.1.0.
 pub(super) fn portal_marker() -> RecordKey<()> {
-    RecordKey::new(Key::identity_slot("demo"), "portal-marker")
+    RecordKey::new(Key::identity_slot("demo"), "portal-marker", KIB)
 }

@@ -1,7 +1,7 @@
 //! The store keys of the provider. They are identity data, so that a change is committed together with its audit event
 //! and its back-channel logouts.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceHandle, GrantId, Secret, Timestamp, UserId, secret};
 use postern_core::port::Key;
 use serde::{Deserialize, Serialize};
@@ -35,17 +35,19 @@ fn slot() -> String {
 
 /// The past, current and future signing keys, oldest first.
 pub(super) fn signing_keys() -> RecordKey<Vec<StoredKeys>> {
-    RecordKey::new(slot(), "oidc-keys")
+    // Room for the signing keys of 32 daily rotations.
+    RecordKey::new(slot(), "oidc-keys", 64 * KIB)
 }
 
 /// The associated data of a queued back-channel logout.
 pub(super) fn logout_job() -> RecordKey<LogoutJob> {
-    RecordKey::new(slot(), "oidc-logout")
+    RecordKey::new(slot(), "oidc-logout", KIB)
 }
 
 /// A grant. Once it is redeemed, [`users::tables::grant_index`] lists it.
 pub(super) fn grant(account: UserId, id: GrantId) -> RecordKey<Grant> {
-    RecordKey::new(users::tables::slot(account), format_args!("oidc-grant/{id}"))
+    // Room for a nonce of 512 bytes, the ids of 28 factors and 10 access tokens.
+    RecordKey::new(users::tables::slot(account), format_args!("oidc-grant/{id}"), 8 * KIB)
 }
 
 /// The window of the authorization codes that an account has got.

@@ -1,6 +1,6 @@
 //! What quorums store. Nothing of it is identity data, so it is spread over a Redis Cluster.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DrillId, QuorumId};
 use postern_core::port::Key;
 
@@ -10,7 +10,8 @@ use super::share::Group;
 
 /// A session and the shares that were submitted to it.
 pub(super) fn session(id: &QuorumId) -> RecordKey<Session> {
-    RecordKey::new(id, "quorum")
+    // Room for 255 accepted and 255 pending shares, of 4 KiB each.
+    RecordKey::new(id, "quorum", 4096 * KIB)
 }
 
 /// An empty, unencrypted record that outlives a session, to tell an ended one from an unknown one.
@@ -20,12 +21,13 @@ pub(super) fn tombstone(id: &QuorumId) -> Key {
 
 /// The session that replaced the shares of a group.
 pub(super) fn retired(group: &Group) -> RecordKey<QuorumId> {
-    RecordKey::new(group_slot(group), "quorum-retired")
+    RecordKey::new(group_slot(group), "quorum-retired", KIB)
 }
 
 /// The custodians of a group and their responses.
 pub(super) fn drill(id: &DrillId) -> RecordKey<Drill> {
-    RecordKey::new(id, "quorum-drill")
+    // Room for 255 custodians, each with a name of 60 characters and a public key.
+    RecordKey::new(id, "quorum-drill", 128 * KIB)
 }
 
 /// A rate limit of a session. `owner` is its id, or the hash of a network that uses it.

@@ -1,6 +1,6 @@
 //! The store keys of RADIUS. Lockouts are in the account's record.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{Timestamp, UserId};
 use postern_core::port::Key;
 
@@ -13,5 +13,5 @@ pub(super) fn attempts(account: UserId, application: &str) -> Key {
 
 /// The associated data of the State in an Access-Challenge, which holds its expiry.
 pub(super) fn challenge(application: &str, user_name: &str) -> RecordKey<Timestamp> {
-    RecordKey::new("links", format_args!("radius-challenge/{application}/{user_name}"))
+    RecordKey::new("links", format_args!("radius-challenge/{application}/{user_name}"), KIB)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId, UserName};
 use postern_core::port::{IndexRange, Key, Order};
 use serde::{Deserialize, Serialize};
@@ -47,7 +47,7 @@ fn slot() -> String {
 }
 
 pub(super) fn state() -> RecordKey<State> {
-    RecordKey::new(slot(), "sample-company")
+    RecordKey::new(slot(), "sample-company", 4 * KIB)
 }
 
 /// The entry for a record. The commit that creates the record also writes its entry.
@@ -57,7 +57,7 @@ pub(super) fn entry(record: &SampleRecord) -> RecordKey<SampleRecord> {
         SampleRecord::Group(id) => id.to_string(),
         SampleRecord::Application(id) => id.clone(),
     };
-    RecordKey::ordered(slot(), RECORDS, id)
+    RecordKey::ordered(slot(), RECORDS, id, KIB)
 }
 
 /// All entries: those of one company, and of earlier groups that visitors still use. They fit one page.

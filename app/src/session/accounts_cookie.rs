@@ -34,7 +34,7 @@ impl AccountsCookie {
         accounts: &[(UserId, DeviceHandle)],
         entropy: &dyn Entropy,
     ) -> Result<Cookie<'static>, InternalError> {
-        let sealed = records::seal(&self.sealer, &tables::accounts_cookie(), &accounts, entropy)?;
+        let sealed = records::seal(&self.sealer, &tables::accounts_cookie(), &accounts.to_vec(), entropy)?;
         Ok(cookies::build(self.name(), BASE64URL_NOPAD.encode(&sealed), browser::COOKIE_MAX_AGE, self.https))
     }
 

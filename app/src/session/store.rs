@@ -5,6 +5,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use postern_core::engine::records;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, StoreError, Write, WriteOutcome};
 use sha2::{Digest, Sha256};
@@ -13,7 +14,7 @@ use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store::{Error, Result};
 
-use super::tables;
+use super::tables::{self, SessionRecord};
 use crate::backend::Backend;
 
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
@@ -91,7 +92,9 @@ impl SessionStore for EncryptedSessionStore {
     async fn load(&self, id: &Id) -> Result<Option<Record>> {
         let hashed_id = hash_id(id);
         let Some(ciphertext) = self.records.get(hashed_id).await? else { return Ok(None) };
-        let Ok((data, expires_at)) = self.backend.records.open(&tables::session(hashed_id), &ciphertext) else {
+        let key = tables::session(hashed_id);
+        let Ok((data, expires_at)) = records::open::<SessionRecord>(&self.backend.records.sealer, &key, &ciphertext)
+        else {
             tracing::warn!("a session record cannot be decrypted");
             return Ok(None);
         };
@@ -120,7 +123,7 @@ impl StoreRecords {
         ciphertext: Vec<u8>,
         expires_at: Timestamp,
     ) -> Result<WriteOutcome<()>> {
-        let write = Write::new(tables::session(id).untyped(), expect, ciphertext, Some(expires_at));
+        let write = Write::new(tables::session(id), expect, ciphertext, Some(expires_at));
         let outcome = self.0.store.write(write, self.0.now()).await.map_err(backend_error)?;
         Ok(WriteOutcome::done_if(outcome.is_done()))
     }

@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 use std::fmt::Display;
 
-use postern_core::engine::RecordKey;
-use postern_core::model::{EmailAddress, SessionHandle, Timestamp};
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::model::{DeviceHandle, EmailAddress, SessionHandle, Timestamp, UserId};
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use serde_json::Value;
 use tower_sessions::session::Id;
 
 /// The data of a session as tower-sessions has it, and when the session expires.
-type SessionRecord = (HashMap<String, Value>, Timestamp);
+pub(super) type SessionRecord = (HashMap<String, Value>, Timestamp);
 
 /// How far a form submission has got.
 #[derive(Serialize, Deserialize)]
@@ -25,9 +25,9 @@ pub(super) enum Marker {
 #[derive(Serialize, Deserialize)]
 pub(super) struct Outcome(#[serde(with = "serde_bytes")] pub Vec<u8>);
 
-/// A session, by the hash of its id.
-pub(super) fn session(hashed_id: Id) -> RecordKey<SessionRecord> {
-    RecordKey::new(format_args!("session:{hashed_id}"), "record")
+/// A [`SessionRecord`], by the hash of its id. The session store encodes and encrypts it itself.
+pub(super) fn session(hashed_id: Id) -> Key {
+    Key::new(format_args!("session:{hashed_id}"), "record")
 }
 
 /// Exists for a moment after a session has moved from `id` to a new one. Its value has no meaning.
@@ -37,7 +37,8 @@ pub(super) fn rotated(lookup: &LookupKey, id: Id) -> Key {
 
 /// A session's note for a page, which decides its type.
 pub(super) fn note<T>(session: SessionHandle, page: impl Display) -> RecordKey<T> {
-    RecordKey::new(session, format_args!("note/{page}"))
+    // Room for a refused form: 16 fields of 254 characters and 4 KiB of longer lists, and again in its summary.
+    RecordKey::new(session, format_args!("note/{page}"), 48 * KIB)
 }
 
 /// The window of a session's notes of one kind.
@@ -53,25 +54,26 @@ pub(super) fn submissions(session: SessionHandle) -> Key {
 /// The state of a submission. `hash` is the keyed hash of its request, and `slot` is the handle of its session or,
 /// without one, that hash.
 pub(super) fn submission(slot: &str, hash: &str) -> RecordKey<Marker> {
-    RecordKey::new(slot, format_args!("submission/{hash}"))
+    RecordKey::new(slot, format_args!("submission/{hash}"), KIB)
 }
 
 /// The response to that submission.
 pub(super) fn outcome(slot: &str, hash: &str) -> RecordKey<Outcome> {
-    RecordKey::new(slot, format_args!("outcome/{hash}"))
+    // Room for a response of 512 KiB.
+    RecordKey::new(slot, format_args!("outcome/{hash}"), 520 * KIB)
 }
 
 /// The session that has or had a session id.
 pub(super) fn submitter(lookup: &LookupKey, session_id: &str) -> RecordKey<SessionHandle> {
-    RecordKey::new(lookup.name("submitter", session_id), "submitter")
+    RecordKey::new(lookup.name("submitter", session_id), "submitter", KIB)
 }
 
 /// The associated data of the address cookie.
 pub(super) fn address_cookie() -> RecordKey<EmailAddress> {
-    RecordKey::new("browser", "address-cookie")
+    RecordKey::new("browser", "address-cookie", KIB)
 }
 
 /// The associated data of the accounts cookie.
-pub(super) fn accounts_cookie() -> Key {
-    Key::new("browser", "accounts-cookie")
+pub(super) fn accounts_cookie() -> RecordKey<Vec<(UserId, DeviceHandle)>> {
+    RecordKey::new("browser", "accounts-cookie", KIB)
 }

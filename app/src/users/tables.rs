@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::engine::{self, RecordKey};
+use postern_core::engine::{self, KIB, RecordKey};
 use postern_core::factor::email_code::{PendingEmailCode, Purpose};
 use postern_core::model::{ActivityCategory, Event, FactorKind, SessionHandle, Timestamp, User, UserId, UserName};
 use postern_core::port::{IndexRange, Key, Order, PORTAL_SLOT};
@@ -44,17 +44,19 @@ pub(crate) fn owner_of_slot(slot: &str) -> Option<UserId> {
 
 /// A visitor or an account.
 pub fn user(id: UserId) -> RecordKey<User> {
-    RecordKey::new(slot(id), USER)
+    RecordKey::new(slot(id), USER, User::MAX_BYTES)
 }
 
 /// The list of an account's OpenID Connect grants. The follow-up of the account's deletion removes it.
 pub(crate) fn grant_index(id: UserId) -> RecordKey<GrantIndex> {
-    RecordKey::new(slot(id), GRANT_INDEX)
+    // Room for 300 grants, each of its own device, and the client ids of all applications.
+    RecordKey::new(slot(id), GRANT_INDEX, 256 * KIB)
 }
 
 /// The last email to an account.
 pub(super) fn last_email(id: UserId) -> RecordKey<EmailRecord> {
-    RecordKey::new(slot(id), "last-email")
+    // Room for an address, and a mail server's reply of 300 characters.
+    RecordKey::new(slot(id), "last-email", 2 * KIB)
 }
 
 /// The attempt counter of a kind of factor.
@@ -64,7 +66,7 @@ pub fn attempts(id: UserId, kind: &FactorKind) -> Key {
 
 /// One category of a user's activity log.
 pub fn activity(id: UserId, category: ActivityCategory) -> RecordKey<Event> {
-    RecordKey::new(slot(id), category.name())
+    RecordKey::new(slot(id), category.name(), KIB)
 }
 
 /// The window of an account's renewals of its recovery codes.
@@ -74,17 +76,21 @@ pub(crate) fn recovery_renewals(id: UserId) -> Key {
 
 /// The account of a normalised address.
 pub(crate) fn address(lookup: &LookupKey, normalized: &str) -> RecordKey<AddressEntry> {
-    RecordKey::new(Key::identity_slot(lookup.name("account", normalized)), "account-of-address")
+    RecordKey::new(Key::identity_slot(lookup.name("account", normalized)), "account-of-address", KIB)
 }
 
 /// The account of a credential ID (WebAuthn Level 3 §7.1, step 26).
 pub(crate) fn credential(lookup: &LookupKey, id: &[u8]) -> RecordKey<CredentialEntry> {
-    RecordKey::new(Key::identity_slot(lookup.name("credential", &BASE64URL_NOPAD.encode(id))), "account-of-credential")
+    RecordKey::new(
+        Key::identity_slot(lookup.name("credential", &BASE64URL_NOPAD.encode(id))),
+        "account-of-credential",
+        KIB,
+    )
 }
 
 /// The account that has or had a user name.
 pub(crate) fn user_name(lookup: &LookupKey, name: &UserName) -> RecordKey<UserId> {
-    RecordKey::new(Key::identity_slot(lookup.name("user name", name.as_str())), "account-of-name")
+    RecordKey::new(Key::identity_slot(lookup.name("user name", name.as_str())), "account-of-name", KIB)
 }
 
 /// The log of the ids of deleted accounts, which stops a restore from reviving them.
@@ -94,12 +100,12 @@ pub(crate) fn deletions() -> Key {
 
 /// When the newest invitation expires.
 pub(crate) fn last_invitation() -> RecordKey<Timestamp> {
-    RecordKey::new(Key::identity_slot("accounts"), "last-invitation")
+    RecordKey::new(Key::identity_slot("accounts"), "last-invitation", KIB)
 }
 
 /// Since when `unused_days` has been set. A restore begins that period again, because it loses when accounts were used.
 pub(crate) fn deleting_unused_since() -> RecordKey<Timestamp> {
-    RecordKey::new(Key::identity_slot(DERIVED), "unused-began")
+    RecordKey::new(Key::identity_slot(DERIVED), "unused-began", KIB)
 }
 
 /// Returns whether a value is derived from the accounts. Backups leave it out, and a restore rebuilds it.
@@ -114,12 +120,12 @@ pub(crate) fn rebuild_marker() -> Key {
 
 /// The ids of the enabled administrators.
 pub(crate) fn administrators() -> RecordKey<Vec<UserId>> {
-    RecordKey::new(Key::identity_slot(DERIVED), "administrators")
+    RecordKey::new(Key::identity_slot(DERIVED), "administrators", 64 * KIB)
 }
 
 /// The latest set-up link. It is kept with the derived records, so that no restore revives it.
 pub(crate) fn setup_link() -> RecordKey<SetupLink> {
-    RecordKey::new(Key::identity_slot(DERIVED), "setup-link")
+    RecordKey::new(Key::identity_slot(DERIVED), "setup-link", KIB)
 }
 
 /// Returns the bucket of an account in the list of people. Ids are random.
@@ -129,7 +135,8 @@ pub(super) fn bucket_of(id: UserId) -> u8 {
 
 /// An account's row in the list of people.
 pub(super) fn person(id: UserId) -> RecordKey<PersonRow> {
-    RecordKey::ordered(Key::identity_slot(DERIVED), people_index(bucket_of(id)), id)
+    // Room for 18 addresses, two names, 32 groups and a directory entry.
+    RecordKey::ordered(Key::identity_slot(DERIVED), people_index(bucket_of(id)), id, 16 * KIB)
 }
 
 /// The first page of the rows of a bucket.
@@ -144,32 +151,32 @@ fn people_index(bucket: u8) -> String {
 
 /// A record that is overwritten with every change to a bucket. Only its revision matters.
 pub(super) fn people_changed(bucket: u8) -> RecordKey<()> {
-    RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed/{bucket:02x}"))
+    RecordKey::new(Key::identity_slot(DERIVED), format_args!("people-changed/{bucket:02x}"), KIB)
 }
 
 /// The associated data of a cursor into the list of people.
 pub(super) fn people_cursor() -> RecordKey<PeopleCursor> {
-    RecordKey::new("links", "people-cursor")
+    RecordKey::new("links", "people-cursor", KIB)
 }
 
 /// The associated data of the link in an invitation.
 pub(crate) fn invitation_ticket() -> RecordKey<InvitationTicket> {
-    RecordKey::new("links", "invitation-link")
+    RecordKey::new("links", "invitation-link", KIB)
 }
 
 /// The associated data of a recovery link.
 pub(crate) fn recovery_ticket() -> RecordKey<RecoveryTicket> {
-    RecordKey::new("links", "recovery-link")
+    RecordKey::new("links", "recovery-link", KIB)
 }
 
 /// The associated data of a queued follow-up.
 pub(crate) fn follow_up() -> RecordKey<FollowUp> {
-    RecordKey::new("jobs", "follow-up")
+    RecordKey::new("jobs", "follow-up", 4 * KIB)
 }
 
 /// A session's latest email code for `purpose`.
 pub fn email_code(session: SessionHandle, purpose: Purpose) -> RecordKey<PendingEmailCode> {
-    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()))
+    RecordKey::new(session, format_args!("mail-code/{}", purpose.name()), 2 * KIB)
 }
 
 /// The attempt counter of that code.

@@ -327,7 +327,7 @@ mod tests {
         let entries: Vec<_> =
             (0..1_000).map(|number| Entry { name: Some(name.clone()), ..entry(number, 4_096) }).collect();
         let stored = TestVault::new(&entries);
-        let limit = postern_core::rules::record_sizes::max_bytes("vault").expect("size limit exists");
+        let limit = crate::vault::tables::MAX_RECORD_BYTES;
         let bytes = |encoded: Result<Vec<u8>, _>| encoded.expect("serializes").len();
         assert!(bytes(rmp_serde::to_vec_named(&stored.record)) < limit);
         for (_, page) in &stored.pages {

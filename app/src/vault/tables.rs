@@ -1,7 +1,7 @@
 //! The store keys of vaults. The slot of a vault is a keyed hash of its user hash, which spreads vaults over the nodes
 //! of a Redis Cluster.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::Timestamp;
 use postern_core::port::Key;
 use postern_core::seal::LookupKey;
@@ -14,6 +14,9 @@ const SHARED_SLOT: &str = "vaults";
 
 /// The name of each vault's root record.
 pub(super) const VAULT: &str = "vault";
+
+/// The size limit of a root record or a page, each of which has up to 64 KiB of entries.
+pub(super) const MAX_RECORD_BYTES: usize = 128 * KIB;
 
 /// Builds the store keys of one vault.
 pub(super) struct VaultKeys {
@@ -32,12 +35,12 @@ impl VaultKeys {
 
     /// The root record: the entries, or the numbers of the pages that contain them.
     pub fn vault(&self) -> RecordKey<VaultRecord> {
-        RecordKey::new(&self.slot, VAULT)
+        RecordKey::new(&self.slot, VAULT, MAX_RECORD_BYTES)
     }
 
     /// A page of entries.
     pub fn page(&self, number: PageNumber) -> RecordKey<Vec<Entry>> {
-        RecordKey::new(&self.slot, format_args!("{VAULT}/{number:016x}"))
+        RecordKey::new(&self.slot, format_args!("{VAULT}/{number:016x}"), MAX_RECORD_BYTES)
     }
 }
 
@@ -48,11 +51,11 @@ pub(super) fn quota() -> Key {
 
 /// When the usage of all vaults was last counted.
 pub(super) fn last_count() -> RecordKey<Timestamp> {
-    RecordKey::new(SHARED_SLOT, "counted-at")
+    RecordKey::new(SHARED_SLOT, "counted-at", KIB)
 }
 
 /// When the deletion of unused vaults was enabled. Last use is not tracked before then, so idle time counts from that
 /// point at the earliest.
 pub(super) fn expiry_enabled() -> RecordKey<Timestamp> {
-    RecordKey::new(SHARED_SLOT, "unused-began")
+    RecordKey::new(SHARED_SLOT, "unused-began", KIB)
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use data_encoding::BASE64;
 use postern::platform::{SystemClock, SystemEntropy};
 use postern_app::users::tables;
-use postern_core::engine::records;
+use postern_core::engine::{RecordKey, records};
 use postern_core::model::{Secret, User, UserId, UserName};
 use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revision, Scope, Store, StoredValue};
 use postern_core::seal::Sealer;
@@ -215,7 +215,7 @@ fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entr
         let mut random = [0; 6];
         entropy.fill(&mut random);
         user.account.as_mut().expect("an account").user_name = UserName::random(random);
-        records::seal(sealer, key, &user, entropy).expect("a record")
+        records::seal(sealer, &RecordKey::of(key.clone(), User::MAX_BYTES), &user, entropy).expect("a record")
     };
     let content = match &value.content {
         Content::Record(record, expires_at) => {

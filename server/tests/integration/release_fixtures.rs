@@ -380,7 +380,11 @@ async fn verify(mut portal: Portal, folder: &Path, source: Source) {
     if let Some(secret) = radius_secret {
         verify_radius(&portal, &secret, &accounts, now + 30).await;
     }
+
     portal.run(&["audit", "verify"]);
+    // This decrypts every record, including the kinds that nothing above has read.
+    portal.run(&["backup", "new.backup"]);
+    portal.run(&["restore", "--check", "new.backup"]);
 }
 
 async fn verify_radius(portal: &Portal, secret: &str, accounts: &[Account], now: u64) {

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 
 use super::outcome::UseCaseError;
 use super::{
-    CountedAttempt, InternalError, RecordKey, Records, Result, VerificationContext, count_attempt,
+    CountedAttempt, InternalError, KIB, RecordKey, Records, Result, VerificationContext, count_attempt,
     refund_if_unverified, reject_not_enrolled,
 };
 use crate::factor::security_key::{KIND, State, usable_credentials};
@@ -43,7 +43,7 @@ impl CeremonyKind {
     }
 
     fn key<T>(self, slot: &str, challenge_hash: &str) -> RecordKey<T> {
-        RecordKey::new(slot, format_args!("{}/{challenge_hash}", self.name()))
+        RecordKey::new(slot, format_args!("{}/{challenge_hash}", self.name()), 4 * KIB)
     }
 }
 

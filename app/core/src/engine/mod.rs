@@ -11,7 +11,7 @@ mod verify;
 
 pub use context::{VerificationContext, Verified, attempts_key};
 pub use outcome::{InternalError, ProductRefusal, Result, UseCaseError};
-pub use record_key::RecordKey;
+pub use record_key::{KIB, RecordKey};
 pub use records::{MAX_WRITE_ATTEMPTS, Paged, Records, Update};
 pub use transaction::Transaction;
 pub use verify::{

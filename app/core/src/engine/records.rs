@@ -1,5 +1,6 @@
 //! Typed records on top of the store: encoded and encrypted when written, decrypted and decoded when read.
 
+use std::fmt::Display;
 use std::sync::Arc;
 
 use serde::Serialize;
@@ -12,7 +13,6 @@ use crate::model::Timestamp;
 use crate::port::{
     Content, Entropy, Expect, IndexRange, Key, LoadedRecord, Revision, Store, StoredValue, Write, WriteOutcome,
 };
-use crate::rules::record_sizes;
 use crate::seal::Sealer;
 
 /// The maximum number of compare-and-set attempts, far above normal contention.
@@ -153,8 +153,7 @@ impl Records {
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn reseal(&self, key: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
-        let unreadable = |error: String| InternalError::Unreadable { name: key.name().to_owned(), reason: error };
-        let plaintext = self.sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
+        let plaintext = decrypt(&self.sealer, key, sealed)?;
         Ok(self.sealer.seal(key, &plaintext, &*self.entropy))
     }
 
@@ -209,7 +208,7 @@ impl Records {
     /// Encodes and encrypts a record.
     ///
     /// # Errors
-    /// Fails if the record exceeds the size limit for its type.
+    /// Fails if the record exceeds the size limit of its key.
     pub fn seal<T: Serialize>(&self, key: &RecordKey<T>, value: &T) -> Result<Vec<u8>, InternalError> {
         seal(&self.sealer, key, value, &*self.entropy)
     }
@@ -220,31 +219,35 @@ impl Records {
 /// # Errors
 /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
 pub fn open<T: DeserializeOwned>(sealer: &Sealer, key: &Key, sealed: &[u8]) -> Result<T, InternalError> {
-    let unreadable = |error: String| InternalError::Unreadable { name: key.name().to_owned(), reason: error };
-    let plaintext = sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
+    let plaintext = decrypt(sealer, key, sealed)?;
     // The decoder's message is left out, because it quotes the data and internal errors are logged.
-    rmp_serde::from_slice(&plaintext).map_err(|_| unreadable("unsupported record format".to_owned()))
+    rmp_serde::from_slice(&plaintext).map_err(|_| unreadable(key, &"unsupported record format"))
 }
 
 /// Encodes and encrypts a record.
 ///
 /// # Errors
-/// Fails if the record exceeds the size limit for its type.
+/// Fails if the record exceeds the size limit of its key.
 pub fn seal<T: Serialize>(
     sealer: &Sealer,
-    key: &Key,
+    key: &RecordKey<T>,
     value: &T,
     entropy: &dyn Entropy,
 ) -> Result<Vec<u8>, InternalError> {
-    let plaintext = rmp_serde::to_vec_named(value).map(Zeroizing::new);
-    let plaintext = plaintext
-        .map_err(|error| InternalError::Unreadable { name: key.name().to_owned(), reason: error.to_string() })?;
-    let max_bytes = record_sizes::max_bytes(key.name());
-    debug_assert!(max_bytes.is_some(), "{} has no size in rules/record_sizes.rs", key.name());
-    if max_bytes.is_some_and(|max_bytes| plaintext.len() > max_bytes) {
+    let plaintext = Zeroizing::new(rmp_serde::to_vec_named(value).map_err(|error| unreadable(key, &error))?);
+    if plaintext.len() > key.max_bytes() {
         return Err(InternalError::TooLarge { name: key.name().to_owned(), bytes: plaintext.len() });
     }
+
     Ok(sealer.seal(key, &plaintext, entropy))
+}
+
+fn decrypt(sealer: &Sealer, key: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, InternalError> {
+    sealer.open(key, sealed).map_err(|error| unreadable(key, &error))
+}
+
+fn unreadable(key: &Key, reason: &dyn Display) -> InternalError {
+    InternalError::Unreadable { name: key.name().to_owned(), reason: reason.to_string() }
 }
 
 /// A read-modify-write of one record with optimistic locking. On a conflict, the caller reloads and retries.
@@ -314,6 +317,7 @@ impl<T> Update<'_, T> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::engine::KIB;
     use crate::model::Secret;
     use crate::testing::{MemoryStore, SeededEntropy};
 
@@ -329,7 +333,7 @@ mod tests {
 
     /// Increments a stored counter, simulating `conflicts` concurrent increments between load and write.
     async fn add_one(records: &Records, mut conflicts: u32) -> Result<u32, InternalError> {
-        let key = RecordKey::new("slot", record_sizes::SIZES[0].0);
+        let key = RecordKey::new("slot", "user", KIB);
         let mut update = records.update::<u32>(&key, NOW);
         loop {
             let sum = update.load().await?.unwrap_or_default() + 1;
@@ -354,7 +358,7 @@ mod tests {
     #[tokio::test]
     async fn delete_fails_if_record_changed_since_load() {
         let records = records();
-        let key = RecordKey::new("slot", record_sizes::SIZES[0].0);
+        let key = RecordKey::new("slot", "user", KIB);
         add_one(&records, 0).await.expect("a sum");
         let mut update = records.update::<u32>(&key, NOW);
         update.load().await.expect("a record");
@@ -368,7 +372,7 @@ mod tests {
     #[tokio::test]
     async fn create_fails_and_keeps_an_existing_record() {
         let records = records();
-        let key = RecordKey::new("slot", "user");
+        let key = RecordKey::new("slot", "user", KIB);
         records.create(&key, &1, None, NOW).await.expect("a new record");
 
         assert!(matches!(records.create(&key, &2, None, NOW).await, Err(InternalError::Contended)));
@@ -378,7 +382,7 @@ mod tests {
     #[tokio::test]
     async fn load_each_preserves_key_order() {
         let records = records();
-        let keys = ["note", record_sizes::SIZES[0].0].map(|name| RecordKey::new("slot", name));
+        let keys = ["note", "user"].map(|name| RecordKey::new("slot", name, KIB));
         add_one(&records, 0).await.expect("a sum");
         assert_eq!(records.load_each::<u32>(&keys, NOW).await.expect("a store"), [None, Some(1)]);
     }
@@ -386,7 +390,7 @@ mod tests {
     #[test]
     fn scanned_value_is_skipped_unless_it_is_a_readable_record() {
         let records = records();
-        let key = RecordKey::new("slot", "user");
+        let key = RecordKey::new("slot", "user", KIB);
         let record = |value| Content::Record(LoadedRecord { value, revision: Revision(1) }, None);
         let sealed = records.seal(&key, &7).expect("a record");
         for (content, expected) in [(record(sealed), Some(7)), (record(vec![0]), None), (Content::Sum(7), None)] {
@@ -397,7 +401,7 @@ mod tests {
 
     #[test]
     fn re_encrypted_record_is_readable_without_the_old_master_key() {
-        let key = RecordKey::new("slot", "user");
+        let key = RecordKey::new("slot", "user", KIB);
         let old = records().seal(&key, &7).expect("a record");
         let master_keys = [Secret::new([2; 32]), Secret::new([1; 32])];
         let rotated = Records { sealer: Arc::new(Sealer::new(&master_keys).expect("keys")), ..records() };
@@ -408,16 +412,16 @@ mod tests {
     #[test]
     fn oversized_record_is_rejected() {
         let records = records();
-        for (name, max_bytes, _) in record_sizes::SIZES {
-            let key = RecordKey::new("slot", name);
-            let text = |length: usize| "x".repeat(length);
-            // Subtract MessagePack's variable-size string header.
-            let max_len = if *max_bytes > usize::from(u16::MAX) + 5 { max_bytes - 5 } else { max_bytes - 3 };
-            assert!(records.seal(&key, &text(max_len)).is_ok(), "{name}");
-            let larger = records.seal(&key, &text(max_len + 1));
+        for max_bytes in [KIB, 48 * KIB] {
+            let key = RecordKey::new("slot", "note", max_bytes);
+            // MessagePack has a header of 3 bytes for such strings.
+            let largest = "x".repeat(max_bytes - 3);
+            records.seal(&key, &largest).expect("a record");
+
+            let larger = records.seal(&key, &(largest + "x"));
             assert!(
                 matches!(larger, Err(InternalError::TooLarge { bytes, .. }) if bytes == max_bytes + 1),
-                "{name}: {larger:?}"
+                "{larger:?}"
             );
         }
     }

@@ -72,7 +72,7 @@ impl<'a> Transaction<'a> {
     /// Creates or replaces a record. `expires_at` is `None` for never.
     ///
     /// # Errors
-    /// Fails if the record exceeds the size limit for its type.
+    /// Fails if the record exceeds the size limit of its key.
     pub fn put<T: Serialize>(
         &mut self,
         key: &RecordKey<T>,
@@ -170,6 +170,7 @@ mod tests {
     use std::sync::atomic::{AtomicU32, Ordering};
 
     use super::*;
+    use crate::engine::KIB;
     use crate::model::Secret;
     use crate::seal::Sealer;
     use crate::testing::{MemoryStore, SeededEntropy};
@@ -185,7 +186,7 @@ mod tests {
     }
 
     fn key(owner: &str) -> RecordKey<u32> {
-        RecordKey::new(Key::identity_slot(owner), "user")
+        RecordKey::new(Key::identity_slot(owner), "user", KIB)
     }
 
     #[tokio::test]

@@ -5,7 +5,6 @@ pub mod gate;
 pub mod level;
 pub mod limits;
 pub mod quota;
-pub mod record_sizes;
 pub mod session_timeouts;
 pub mod sign_up;
 pub mod step_up;

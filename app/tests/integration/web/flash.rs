@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_core::rules::record_sizes;
+use postern_core::engine::KIB;
 
 use crate::harness::{TestApp, Visitor};
 
@@ -19,11 +19,7 @@ async fn oversized_record_is_not_written() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     put_flash(&ada, "/totp", "done").await;
-    let rejected = app
-        .portal
-        .notes
-        .put(&ada.context, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
-        .await;
+    let rejected = app.portal.notes.put(&ada.context, "/totp", &"x".repeat(48 * KIB + 1)).await;
     assert!(matches!(rejected, Err(postern_core::engine::InternalError::TooLarge { .. })), "{rejected:?}");
     assert_eq!(read_flash(&ada, "/totp").await.as_deref(), Some("done"));
 }

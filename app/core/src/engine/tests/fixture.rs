@@ -154,7 +154,7 @@ impl Context {
         let context = Self {
             records: Records { store: store.clone(), sealer, entropy: Arc::new(SeededEntropy::new(1)) },
             store,
-            user_key: RecordKey::new("ada", "user"),
+            user_key: RecordKey::new("ada", "user", User::MAX_BYTES),
             log: Key::new("ada", "activity"),
             admission: Ok(()),
             factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),

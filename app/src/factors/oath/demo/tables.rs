@@ -1,6 +1,6 @@
 //! The store key of the demo authenticator.
 
-use postern_core::engine::RecordKey;
+use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceId, FactorId, UserId};
 use serde::{Deserialize, Serialize};
 
@@ -15,5 +15,6 @@ pub(super) struct Entry {
 
 /// The entries of a browser, newest first.
 pub(super) fn entries(browser: DeviceId) -> RecordKey<Vec<Entry>> {
-    RecordKey::new(browser, "demo-authenticator")
+    // Room for 50 entries.
+    RecordKey::new(browser, "demo-authenticator", 8 * KIB)
 }
