@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { check, format, parse } from "../vault/otpauth.js";
 import { errorCode } from "./error-code.js";
 
-const table = JSON.parse(readFileSync(new URL("../../app/core/tests/domain/setup_keys.json", import.meta.url), "utf8"));
+const table = JSON.parse(readFileSync(new URL("../../app/testkit/tests/domain/setup_keys.json", import.meta.url), "utf8"));
 
 const refused = table["refused uris"];
 const isSteam = (/** @type {{ uri: string }} */ { uri }) => /steam/iu.test(uri);

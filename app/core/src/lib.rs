@@ -14,7 +14,6 @@
 //! | [`port`] | traits for external services: store, clock, randomness, mail delivery, blocking work |
 //! | [`seal`] | encryption of records, keyed hashes, Argon2id |
 //! | [`engine`] | verification: count the attempt, verify the answer, consume it |
-//! | `testing` | an in-memory store, a settable clock, software security keys, and the conformance suite for stores |
 //!
 //! Where to start: [`model::User`] is the user record, [`port::Store`] is the database interface, and verification
 //! goes through [`engine::count_attempt`] and [`engine::verify`].
@@ -29,5 +28,3 @@ pub mod model;
 pub mod port;
 pub mod rules;
 pub mod seal;
-#[cfg(any(test, feature = "testing"))]
-pub mod testing;

@@ -97,7 +97,7 @@ impl Quota {
 
 #[cfg(test)]
 mod tests {
-    use postern_core::testing::MemoryStore;
+    use postern_testing::MemoryStore;
 
     use super::*;
 

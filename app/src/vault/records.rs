@@ -226,7 +226,7 @@ fn split(entries: Vec<Entry>) -> Vec<Vec<Entry>> {
 
 #[cfg(test)]
 mod tests {
-    use postern_core::testing::SeededEntropy;
+    use postern_testing::SeededEntropy;
 
     use super::*;
 

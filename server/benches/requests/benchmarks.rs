@@ -7,7 +7,7 @@ use http::header::{CONTENT_TYPE, COOKIE, HOST};
 use http::{Method, Request};
 use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 use testkit::browser::{Browser, TestResponse};
 use testkit::phone::Phone;

@@ -4,7 +4,7 @@ use axum::body::Bytes;
 use http::header::{COOKIE, HOST};
 use http::{Method, Request};
 use postern_core::model::UserId;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::browser::Browser;
 use testkit::operator::Postern;

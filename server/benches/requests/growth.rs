@@ -9,7 +9,7 @@ use http::Request;
 use postern::app::{App, Platform};
 use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
-use postern_core::testing::ManualClock;
+use postern_testing::ManualClock;
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::smtp::SmtpBehavior;

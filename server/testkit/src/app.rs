@@ -10,7 +10,7 @@ use postern::config::{Config, ConfigSources, ConnectionLimits};
 use postern_app::Services;
 use postern_app::factors::FactorModule;
 use postern_core::port::{Clock as _, Key, LoadedRecord, Store};
-use postern_core::testing::ManualClock;
+use postern_testing::ManualClock;
 use tempfile::TempDir;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinHandle;

@@ -5,7 +5,7 @@ use std::sync::{Mutex, PoisonError};
 use postern_core::model::Timestamp;
 use postern_core::port::{Key, LoadedRecord, Store, StoreDecorator, StoreError};
 use postern_core::rules::throttle::{Attempt, Policy};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 
 type Result<T> = std::result::Result<T, StoreError>;
 

@@ -16,7 +16,7 @@ use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
-use postern_core::testing::InlinePool;
+use postern_testing::InlinePool;
 
 use crate::phone::Phone;
 use crate::process::Process;

@@ -18,7 +18,7 @@ use postern_app::vault::Vaults;
 use postern_app::{Services, factors};
 use postern_core::model::{ApiKey, Network, Secret};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore};
+use postern_testing::{InlinePool, ManualClock, MemoryStore};
 use reqwest::Method;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;

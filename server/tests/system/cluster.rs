@@ -22,7 +22,7 @@ async fn make_store() -> (Arc<dyn Store>, MutexGuard<'static, RedisServer>) {
     (Arc::new(RedisStore::connect(&url).await.expect("a connection")), server)
 }
 
-postern_core::store_suite!(make_store in one test);
+postern_testing::store_suite!(make_store in one test);
 
 #[tokio::test]
 async fn slot_listing_covers_all_nodes_and_fails_if_one_is_down() {

@@ -18,6 +18,3 @@ pub use verify::{
     CountedAttempt, count_and_verify, count_attempt, load_uncounted, refund_if_unverified, refund_on_error,
     reject_not_enrolled, verify,
 };
-
-#[cfg(test)]
-mod tests;

@@ -1,6 +1,6 @@
 //! Parser of setup keys as people paste them: a bare key in base32 (RFC 4648, 6) or an `otpauth:` URI (Google
 //! Authenticator's wiki, "Key Uri Format"). `public/vault/otp.js` and `otpauth.js` do the same in the browser; the
-//! tests of both share `app/core/tests/domain/setup_keys.json`.
+//! tests of both share `app/testkit/tests/domain/setup_keys.json`.
 
 use std::borrow::Cow;
 use std::sync::LazyLock;

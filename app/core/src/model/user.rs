@@ -297,25 +297,3 @@ impl User {
         self.sessions.push(entry);
     }
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Tests the rules of "Record layout" in `docs/concepts/architecture.md`.
-    #[test]
-    fn unknown_and_missing_optional_fields_are_accepted() {
-        let now = Timestamp::from_secs(1_000);
-        let account = Account::new("ada".parse().expect("a name"), crate::model::Language::English, now);
-        let user = User { account: Some(account), ..User::default() };
-        let mut record = serde_json::to_value(&user).expect("JSON");
-        record.as_object_mut().expect("a record").remove("subject");
-        record["field_of_a_newer_version"] = 1.into();
-
-        let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");
-        let decoded: User = rmp_serde::from_slice(&stored).expect("a readable record");
-        let account = decoded.account.expect("an account");
-        assert_eq!((account.created_at, account.sign_in_epoch), (now, 0));
-        assert!(decoded.subject.is_none() && account.former_addresses(now).count() == 0);
-    }
-}

@@ -1,5 +1,5 @@
 //! The traits that the domain needs from outside: a store, a clock, randomness, mail delivery, and threads for
-//! expensive work. Their implementations are in `server/`, those for tests in `crate::testing`.
+//! expensive work. Their implementations are in `server/`, those for tests in `app/testkit`.
 
 mod decorator;
 mod store;

@@ -1,8 +1,8 @@
 //! The store port: a database of byte strings under keys. Each method is atomic.
 //!
 //! Expiry is checked against the `now` that is passed in. A time to live in the database itself is garbage collection:
-//! it may remove only records that have already expired by `now`. `testing::store_suite` checks every implementation
-//! against this description.
+//! it may remove only records that have already expired by `now`. `postern_testing::store_suite` checks every
+//! implementation against this description.
 //!
 //! Besides records there are four kinds of value: attempt counts ([`Store::attempt`]), windows ([`Store::count`]), sums
 //! ([`Store::tally`]) and logs ([`Store::append`]). They never share a key with a record, even under the same name.

@@ -93,11 +93,6 @@ mod tests {
     use data_encoding::HEXLOWER;
 
     use super::*;
-    use crate::factor::recovery_codes::{RecoveryCodes, State, generate_code_set};
-    use crate::factor::{Factor, Submission, Verdict};
-    use crate::model::Timestamp;
-    use crate::port::Entropy;
-    use crate::testing::SeededEntropy;
 
     /// Returns the address and the length of this thread's memory, and whether it is wiped.
     fn memory() -> (usize, usize, bool) {
@@ -158,24 +153,5 @@ mod tests {
         {
             assert!(hash_secret(b"password", &[7; 16], cost).is_err(), "{cost:?}");
         }
-    }
-
-    #[test]
-    fn recovery_codes_use_current_argon2_params() {
-        let entropy = SeededEntropy::new(1);
-        let now = Timestamp::from_secs(1_000_000_000);
-        let new_set = generate_code_set(|bytes| entropy.fill(bytes));
-        let state = new_set.state(hash_secret, now).expect("a state");
-        assert_eq!((state.cost, state.created_at), (Argon2Params::CURRENT, now));
-        let stored = state.write();
-        for code in new_set.codes() {
-            let secret = code.secret();
-            assert!(!stored.expose().windows(secret.len()).any(|window| window == secret));
-        }
-        let code = new_set.codes().nth(4).expect("a code");
-        let answer = state.hash_input(code).hash_with(hash_secret).expect("a hash");
-        let verdict = RecoveryCodes.verify(&stored, &Submission::Recovery(&answer), now).expect("a readable state");
-        let Verdict::Correct { state } = verdict else { panic!("{verdict:?}") };
-        assert_eq!(State::read(&state).expect("a state").remaining(), 9);
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use postern_core::model::Refusal;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account, totp, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};

@@ -103,7 +103,7 @@ async fn unverified_factor_cannot_be_selected() {
     assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotRecentlyVerified);
     assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotRecentlyVerified);
     // Registering a security key does not count as verifying it.
-    let key = visitor.register(&mut postern_core::testing::Authenticator::new(1)).await;
+    let key = visitor.register(&mut postern_testing::Authenticator::new(1)).await;
     assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotRecentlyVerified);
     let unverified = app.visitor().await;
     unverified.enrol_totp().await;

@@ -2,7 +2,7 @@
 
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{FactorKind, Refusal};
-use postern_core::testing::{BACKED_UP, BACKUP_ELIGIBLE};
+use postern_testing::{BACKED_UP, BACKUP_ELIGIBLE};
 
 use crate::harness::accounts::{BOB, with_key, with_recovery_codes};
 use crate::harness::{ADA, ResultExt, TestApp};

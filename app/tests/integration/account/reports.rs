@@ -7,7 +7,7 @@ use postern_app::email::ReportEffects;
 use postern_core::engine::Result;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{
     BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, ticket, totp, with_totp,

@@ -12,7 +12,7 @@ use postern_app::{Services, factors};
 use postern_core::model::{Network, Refusal, Secret};
 use postern_core::port::{BlockingPool, Clock as _, Work, WorkError, WorkOrder, WorkSlot};
 use postern_core::seal::PasswordHash;
-use postern_core::testing::{ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{ManualClock, MemoryStore, SeededEntropy};
 
 use crate::harness::operator::refusal;
 

@@ -13,7 +13,7 @@ use postern_core::factor::{security_key, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
-use postern_core::testing::{Authenticator, InlinePool, SeededEntropy};
+use postern_testing::{Authenticator, InlinePool, SeededEntropy};
 
 use super::roles::operator;
 use crate::account::reports::report_latest;

@@ -3,7 +3,7 @@
 use postern_app::admin::{AdminRefusal, AdminService, AuditQuery, Authorizer, NewAdminToken};
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{BOB, HOUR, MINUTE, STEP_UP_WINDOW, link_token_in, with_key};

@@ -11,7 +11,7 @@ use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{KeyResponseError, Language, Refusal, Role};
 use postern_core::rules::sign_up::SignUp;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
 use crate::harness::accounts::{BOB, HOUR, MILLISECOND, MINUTE, email_account, link_token_in, with_key};

@@ -6,7 +6,7 @@ use postern_app::admin::{AccountQuery, AccountState};
 use postern_app::maintenance::Snapshot;
 use postern_app::users::{Invitee, tables};
 use postern_core::model::{Language, Refusal, Secret, UserId};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, MINUTE, email_account};
 use crate::harness::restore::{back_up, restore_over};

@@ -17,7 +17,7 @@ use postern_core::model::{Language, Secret, SessionContext, User};
 use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
-use postern_core::testing::{MemoryStore, SeededEntropy};
+use postern_testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::operator::{ADA, BrowserSession, TestApp, address};
 use crate::harness::restore::{back_up, restore_over};

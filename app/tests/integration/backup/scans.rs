@@ -7,7 +7,7 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::{Services, factors};
 use postern_core::model::Timestamp;
 use postern_core::port::{Scan, Scope, Store, StoreDecorator, StoreError, StoredValue};
-use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, MemoryStore, SeededEntropy};
 
 use crate::harness::masters;
 use crate::harness::operator::{ADA, TestApp, address};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use postern_app::backend::Settings;
 use postern_app::maintenance::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
-use postern_core::testing::{ManualClock, MemoryStore};
+use postern_testing::{ManualClock, MemoryStore};
 
 use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 

@@ -12,7 +12,7 @@ use postern_app::maintenance::{NotReady, OpenError};
 use postern_app::sample_company::{CompanyRefusal, UseCaseError};
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Timestamp};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use serde_json::Value;
 
 use crate::harness::restore::{back_up, restore_over};

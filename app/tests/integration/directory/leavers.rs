@@ -5,7 +5,7 @@ use std::sync::Arc;
 use postern_app::admin::AdminRefusal;
 use postern_app::directory::{ChangeKind, EntryProblemKind};
 use postern_core::model::{Network, Refusal, Role};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 
 use super::{GROUPS, account, count_disabled, follow_ada_and_bob, groups_of, is_disabled, kinds, link, problems};
 use crate::admin::roles::operator;

@@ -11,7 +11,7 @@ use postern_core::engine::Result;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{DeviceHandle, Email, FactorId, FactorKind, Refusal};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::{ADA, ORIGIN, Phone, ResultExt, TestApp, Token, Visitor, code};
 

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use postern_core::port::{Store, StoreDecorator, StoreError};
-use postern_core::testing::{MemoryStore, SeededEntropy};
+use postern_testing::{MemoryStore, SeededEntropy};
 use tokio::task::yield_now;
 
 pub struct Interleaved {

@@ -28,7 +28,7 @@ use postern_core::model::{Email, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 pub use answer::ResultExt;
 pub use concurrency::{after, concurrently};

@@ -18,7 +18,7 @@ use postern_core::model::{
     Browser, BrowserName, Code, Email, EmailAddress, Network, Refusal, Secret, SessionContext, Timestamp,
 };
 use postern_core::port::{Clock, Lane, Store};
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 use crate::harness::Phone;
 

@@ -8,7 +8,7 @@ use postern_app::vault::Vaults;
 use postern_app::{Services, factors};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Store, StoreError};
-use postern_core::testing::SeededEntropy;
+use postern_testing::SeededEntropy;
 
 pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
     let (position, pages) = portal.maintenance.backup().await.expect("a store");

@@ -7,7 +7,7 @@ use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
 use postern_core::model::{EmailAddress, FactorId, KeyResponseError, Refusal};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{

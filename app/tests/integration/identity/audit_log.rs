@@ -9,7 +9,7 @@ use postern_app::backend::Settings;
 use postern_app::maintenance::Snapshot;
 use postern_core::model::GroupName;
 use postern_core::port::{Key, Store as _};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, totp, with_totp};
 use crate::harness::restore::{back_up, restore_over};
@@ -377,7 +377,7 @@ async fn export_selects_a_period_and_defuses_spreadsheet_formulas() {
 async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let app = TestApp::open().await;
     let (ada, _) = crate::harness::accounts::with_totp(&app).await;
-    let key = ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
+    let key = ada.register(&mut postern_testing::Authenticator::new(1)).await;
     app.portal.users.rename_factor(&ada.context, key, "a;=1+1;").await.done();
     let batches = app.portal.admin.export_audit_log(&about(ADA), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");

@@ -9,7 +9,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::KIND;
 use postern_core::port::{Expect, Store, Write};
 use postern_core::seal::Sealer;
-use postern_core::testing::SeededEntropy;
+use postern_testing::SeededEntropy;
 
 use crate::harness::{ADA, Log, ResultExt, TestApp, masters};
 

@@ -9,7 +9,7 @@ use postern_app::ui::path::Page;
 use postern_core::engine::Result;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{BrowserName, Email, Language, Refusal, Secret};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{
     BOB, MINUTE, email_account, link_token_sent_to, plain_codes, recovery, totp, with_key, with_recovery_codes,

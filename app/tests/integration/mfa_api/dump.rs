@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use postern_core::port::Key;
 use postern_core::seal::Sealer;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::mfa_api::setup::{ApiClient, ResultExt, SHOP, TestApp, master};
 

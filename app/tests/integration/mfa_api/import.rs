@@ -3,7 +3,7 @@
 use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, ImportSummary, PortableClient, PortableUser, Result};
 use postern_core::model::{Refusal, SubjectId};
-use postern_core::testing::{Authenticator, U2fToken};
+use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
 use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
 

@@ -8,7 +8,7 @@ use futures::future::join_all;
 use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
-use postern_core::testing::SeededEntropy;
+use postern_testing::SeededEntropy;
 
 use crate::mfa_api::setup::{ADA, ApiClient, Phone, ResultExt, TestApp, network};
 

@@ -14,7 +14,7 @@ use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyResponseError, Network, Refusal, Secret, SubjectId, Timestamp};
 use postern_core::port::{Lane, Store};
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{Authenticator, InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{Authenticator, InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use serde_json::Value;
 
 use crate::harness::Interleaved;

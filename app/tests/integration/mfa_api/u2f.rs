@@ -3,7 +3,7 @@
 use postern_app::clients::Result;
 use postern_core::factor::security_key::u2f::{RawRegisterResponse, RawSignResponse};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
-use postern_core::testing::{Authenticator, U2fToken};
+use postern_testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 
 use crate::mfa_api::setup::{ADA, ApiClient, ResultExt, SHOP};

@@ -3,7 +3,7 @@
 use futures::future::join;
 use postern_app::clients::{CeremonyParams, Preference};
 use postern_core::model::{KeyResponseError, Refusal, SubjectId};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use tokio::task::yield_now;
 
 use crate::mfa_api::setup::{ADA, ApiClient, BANK, MINUTE, ResultExt, SHOP, TestApp, user};

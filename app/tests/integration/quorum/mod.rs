@@ -15,7 +15,7 @@ use postern_app::quorum::{
 use postern_app::{Services, factors};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::{BlockingPool, WorkError, WorkOrder, WorkSlot};
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 const SECRET: &str =
     "otpauth://totp/Cloud:root?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&algorithm=SHA256&digits=8&period=60";

@@ -10,7 +10,7 @@ use postern_app::users::SignedIn;
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, KIND};
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_core::testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
+use postern_testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
 use crate::harness::restore::{back_up, restore_over};

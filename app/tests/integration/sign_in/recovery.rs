@@ -9,7 +9,7 @@ use postern_core::engine::InternalError;
 use postern_core::factor::{hotp as token, recovery_codes, totp as app};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::WorkError;
-use postern_core::testing::{BusyQueue, SeededEntropy};
+use postern_testing::{BusyQueue, SeededEntropy};
 
 use crate::harness::accounts::{
     BOB, HOUR, MINUTE, email_account, plain_codes, recovery, totp, with_recovery_codes, with_totp,

@@ -5,7 +5,7 @@ use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::factor::totp::{KIND as TOTP, Setting};
 use postern_core::factor::{hotp, security_key};
 use postern_core::model::{FactorKind, Refusal};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, email_account, totp, with_key, with_totp};
 use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code};

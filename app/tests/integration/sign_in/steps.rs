@@ -56,7 +56,7 @@ async fn recovery_code_sign_in_grants_level_2() {
 async fn strongest_factor_is_offered_first_and_recovery_codes_last() {
     let app = TestApp::open().await;
     let (ada, _, _) = with_recovery_codes(&app).await;
-    ada.register(&mut postern_core::testing::Authenticator::new(1)).await;
+    ada.register(&mut postern_testing::Authenticator::new(1)).await;
     let visitor = app.visitor().await;
     let visitor = visitor.begin_sign_in(ADA).await;
     let pending = app.portal.sign_in.pending(&visitor.context).await.done().expect("a pending sign-in");

@@ -7,7 +7,7 @@ use postern_app::users::SignedIn;
 use postern_core::factor::security_key::RegistrationResponse;
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::Permission;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
 

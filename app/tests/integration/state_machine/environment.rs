@@ -1,7 +1,7 @@
 //! What operators, applications, strangers and the clock do.
 
 use postern_core::model::{Refusal, Role};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use proptest::sample::Index;
 
 use super::event::{Action, Actor, Event, Threat};

@@ -8,7 +8,7 @@ use postern_app::oidc::TokenResponse;
 use postern_app::users::{FactorAnswer, Invitee, SignedIn};
 use postern_core::factor::security_key;
 use postern_core::model::{DeviceHandle, EmailAddress, FactorId, Language, SessionHandle, Timestamp};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use proptest::sample::Index;
 use serde_json::json;
 

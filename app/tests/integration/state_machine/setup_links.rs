@@ -3,7 +3,7 @@
 use postern_app::setup::NewAdministrator;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::model::{Role, Timestamp};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use super::event::SetupEvent;
 use super::model::Model;

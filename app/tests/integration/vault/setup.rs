@@ -11,7 +11,7 @@ use postern_app::{Services, factors};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::Clock as _;
 use postern_core::seal::MasterBytes;
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 
 /// Bytes of quota charged for a short entry.
 pub const ENTRY_BYTES: u64 = 512;

@@ -15,7 +15,7 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::{Services, factors};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 
 fn email(clock: &ManualClock) -> Email {

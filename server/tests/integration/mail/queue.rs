@@ -9,7 +9,7 @@ use postern::mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions
 use postern::store::EmbeddedStore;
 use postern_core::model::Email;
 use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
-use postern_core::testing::{ManualClock, MemoryStore};
+use postern_testing::{ManualClock, MemoryStore};
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};
 use tokio::sync::Notify;

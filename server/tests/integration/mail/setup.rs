@@ -2,7 +2,7 @@
 
 use postern::mail::Transport as _;
 use postern_core::port::Mailer as _;
-use postern_core::testing::ManualClock;
+use postern_testing::ManualClock;
 use testkit::smtp::{SmtpEncryption, SmtpServer};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpListener;

@@ -13,7 +13,7 @@ use postern_core::port::{
     Window, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;

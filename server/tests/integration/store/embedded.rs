@@ -26,7 +26,7 @@ fn make_store() -> Ready<(Arc<dyn Store>, TempDir)> {
     ready((Arc::new(open(dir.path())), dir))
 }
 
-postern_core::store_suite!(make_store);
+postern_testing::store_suite!(make_store);
 
 fn insert(name: impl std::fmt::Display, expires_at: Option<Timestamp>) -> Write {
     Write::new(Key::new("slot", name), Expect::Absent, b"value".to_vec(), expires_at)

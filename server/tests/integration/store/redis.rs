@@ -42,7 +42,7 @@ async fn make_store() -> (Arc<dyn Store>, ()) {
     (Arc::new(empty_store().await), ())
 }
 
-postern_core::store_suite!(make_store);
+postern_testing::store_suite!(make_store);
 
 async fn connect_error(url: &str) -> String {
     RedisStore::connect(url).await.expect_err("an error").to_string()

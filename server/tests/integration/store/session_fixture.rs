@@ -9,7 +9,7 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_core::model::Secret;
 use postern_core::port::Store;
-use postern_core::testing::{InlinePool, ManualClock, MemoryStore};
+use postern_testing::{InlinePool, ManualClock, MemoryStore};
 use tempfile::TempDir;
 use testkit::redis::RedisServer;
 

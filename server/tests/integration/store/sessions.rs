@@ -6,7 +6,7 @@ use http::{HeaderMap, header};
 use postern_app::session::CurrentSession;
 use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
-use postern_core::testing::ManualClock;
+use postern_testing::ManualClock;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;

@@ -6,7 +6,7 @@ use std::process::{Child, Command, Stdio};
 
 use data_encoding::{BASE32_NOPAD, BASE64, BASE64URL_NOPAD};
 use p256::ecdsa::SigningKey;
-use postern_core::testing::{Authenticator, BACKED_UP, BACKUP_ELIGIBLE, U2fToken};
+use postern_testing::{Authenticator, BACKED_UP, BACKUP_ELIGIBLE, U2fToken};
 use reqwest::Client;
 use serde_json::{Value, json};
 use tempfile::TempDir;

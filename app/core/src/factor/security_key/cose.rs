@@ -103,3 +103,15 @@ pub(super) fn from_point(point: &[u8; 65]) -> Vec<u8> {
     const BEFORE_Y: [u8; 3] = [0x22, 0x58, 0x20];
     [&BEFORE_X[..], &point[1..33], &BEFORE_Y, &point[33..]].concat()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn stored_rsa_key_is_decoded() {
+        // RSA, RS256, a modulus of 256 bytes, the exponent 65537.
+        let key = [&[0xa4, 1, 3, 3, 0x39, 1, 0, 0x20, 0x59, 1, 0][..], &[0xff; 256], &[0x21, 0x43, 1, 0, 1]].concat();
+        assert_eq!(decode_stored(&key).expect("an RSA key").type_, COSEAlgorithm::RS256);
+    }
+}

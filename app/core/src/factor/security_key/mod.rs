@@ -25,6 +25,3 @@ pub use error::{KeyVerificationError, LibraryError};
 pub use relying_party::{AppId, RelyingParty, RelyingPartyError};
 pub use response::{AuthenticationResponse, Bytes, RegistrationResponse};
 pub use webauthn_rs::prelude::RequestChallengeResponse;
-
-#[cfg(test)]
-mod tests;

@@ -280,6 +280,3 @@ impl Rule {
             && (self.methods.is_empty() || is_shadowed(methods.count(), later.methods.len()))
     }
 }
-
-#[cfg(test)]
-mod tests;

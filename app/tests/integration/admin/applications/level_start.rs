@@ -3,7 +3,7 @@
 use postern_app::admin::AdminRefusal;
 use postern_app::applications::InvalidField;
 use postern_core::model::Timestamp;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::json;
 
 use super::setup::{

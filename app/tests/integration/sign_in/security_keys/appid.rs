@@ -6,7 +6,7 @@ use postern_core::factor::security_key::{
 };
 use postern_core::factor::{Factor, Submission, Verdict};
 use postern_core::model::{KeyResponseError, Timestamp};
-use postern_core::testing::{AssertionDraft, Authenticator, U2fToken};
+use postern_testing::{AssertionDraft, Authenticator, U2fToken};
 use serde_json::{Value, json};
 
 use crate::sign_in::security_keys::setup::{ORIGIN, response_error};

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::engine::UseCaseError;
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
 

@@ -6,7 +6,7 @@ use postern_core::factor::security_key::{
     RelyingParty, State, UserEntity, verify_assertion, verify_registration,
 };
 use postern_core::model::Refusal;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
 use crate::sign_in::security_keys::setup::ORIGIN;

@@ -2,7 +2,7 @@
 
 use postern_core::factor::security_key::KIND;
 use postern_core::model::Refusal;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, with_key};
 use crate::harness::{ADA, ResultExt, TestApp};

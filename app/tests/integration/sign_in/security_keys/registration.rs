@@ -1,7 +1,7 @@
 //! WebAuthn registration: valid responses and each reason for rejection.
 
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_core::testing::{
+use postern_testing::{
     ATTESTED, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT, RegistrationDraft, VERIFIED,
 };
 use serde_cbor_2::Value as Cbor;

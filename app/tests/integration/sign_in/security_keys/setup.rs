@@ -10,7 +10,7 @@ use postern_core::engine::{Result, UseCaseError};
 use postern_core::factor::security_key::{AuthenticationResponse, KeyVerificationError, RegistrationResponse};
 use postern_core::model::{Browser, FactorId, KeyResponseError, Network, Refusal, Secret, SessionContext};
 use postern_core::port::Store;
-use postern_core::testing::{
+use postern_testing::{
     AssertionDraft, Authenticator, InlinePool, ManualClock, MemoryStore, RegistrationDraft, SeededEntropy,
 };
 use serde_json::Value;

@@ -1,7 +1,7 @@
 //! Clone detection by signature counter.
 
 use postern_core::model::Refusal;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use crate::sign_in::security_keys::setup::{Visitor, done, refusal};
 

@@ -1,7 +1,7 @@
 //! WebAuthn authentication: valid assertions and each reason for rejection.
 
 use postern_core::model::{KeyResponseError, Refusal};
-use postern_core::testing::{ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT};
+use postern_testing::{ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT};
 use serde_json::json;
 
 use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};

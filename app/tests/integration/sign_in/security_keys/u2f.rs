@@ -6,7 +6,7 @@ use postern_core::factor::security_key::u2f::{
 };
 use postern_core::factor::security_key::{Assertion, State};
 use postern_core::model::KeyResponseError;
-use postern_core::testing::{U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
+use postern_testing::{U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
 use serde_json::{Value, json};
 
 use crate::sign_in::security_keys::setup::response_error;

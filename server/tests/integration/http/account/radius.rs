@@ -3,7 +3,7 @@
 use postern_app::applications::ApplicationFields;
 use postern_core::model::FAILURES_FOR_LOCKOUT;
 use postern_core::rules::limits;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::json;
 use testkit::account::{

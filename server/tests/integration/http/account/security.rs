@@ -1,6 +1,6 @@
 //! The security page, and the guided path for a lost phone or key.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{
     ADA, Owner, SECURITY, factor_id, forms, is_signed_in, new_recovery_codes, pass_email_step, pending_sign_in,

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use Role::{Administrator, Auditor, HelpDesk};
 use postern_app::applications::ApplicationFields;
 use postern_core::model::{Permission, Role};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{ADA, GRACE, Owner, signed_in};

@@ -7,7 +7,7 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
 use http::{Request, header};
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::browser::Browser;

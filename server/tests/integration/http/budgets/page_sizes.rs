@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::{Method, Url};
 use testkit::browser::{Browser, TestResponse};
 use testkit::portal::TestPortal;

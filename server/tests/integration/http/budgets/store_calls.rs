@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_core::testing::{Authenticator, MemoryStore};
+use postern_testing::{Authenticator, MemoryStore};
 use reqwest::Method;
 use serde_json::json;
 use testkit::account::{ADA, PASSKEY_OFFER, forms};

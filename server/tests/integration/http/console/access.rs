@@ -4,7 +4,7 @@ use postern_app::admin::GroupFields;
 use postern_app::applications::ApplicationFields;
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::{Value, json};
 use tempfile::NamedTempFile;
 use testkit::account::{ADA, GRACE, signed_in};

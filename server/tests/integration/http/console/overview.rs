@@ -7,7 +7,7 @@ use std::time::Duration;
 use postern_app::audit::Action;
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use testkit::account::{ADA, GRACE, Owner, request_sign_in_code, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

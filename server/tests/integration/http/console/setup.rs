@@ -1,7 +1,7 @@
 //! The pages behind a set-up link.
 
 use postern_app::ui::path::Page;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use testkit::account::{ADA, GRACE, is_signed_in, signed_in};
 use testkit::app::{Backend, TestApp};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::port::WorkError;
-use postern_core::testing::{BusyQueue, MemoryStore};
+use postern_testing::{BusyQueue, MemoryStore};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;

@@ -1,7 +1,7 @@
 //! Compatibility with clients of serverless-mfa-api and its successor in Go.
 
 use data_encoding::{BASE64, BASE64URL_NOPAD};
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

@@ -1,7 +1,7 @@
 //! `/api/v1/mfa/u2f`: the legacy U2F protocol, and WebAuthn login with U2F credentials.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::testing::{Authenticator, U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
+use postern_testing::{Authenticator, U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
 use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::browser::TestResponse;

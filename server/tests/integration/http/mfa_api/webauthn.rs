@@ -1,7 +1,7 @@
 //! `/api/v1/mfa/webauthn`: WebAuthn with the relying party specified in the body or in request headers.
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use reqwest::header::HeaderValue;
 use serde_json::{Value, json};

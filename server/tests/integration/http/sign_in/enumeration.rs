@@ -7,7 +7,7 @@ use std::time::Duration;
 use postern_app::backend::Settings;
 use postern_core::port::{Store, StoreDecorator, StoreError};
 use postern_core::rules::sign_up::SignUp;
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use testkit::account::{ADA, Owner, codes_sent_to, forms};
 use testkit::app::TestApp;
 use testkit::browser::{Browser, TestResponse};

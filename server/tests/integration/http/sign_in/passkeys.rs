@@ -1,6 +1,6 @@
 //! Passkey sign-in through the page and the API, and the well-known URLs for password managers.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{ADA, GRACE, Owner, PASSKEY_OFFER, decline_passkey, forms, new_recovery_codes, pending_sign_in};

@@ -1,6 +1,6 @@
 //! Step-up authentication: after ten minutes, account changes require re-verification and are then resumed.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{

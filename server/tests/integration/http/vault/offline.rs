@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::Method;
 use serde_json::Value;
 use testkit::account::{ADA, signed_in};

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use data_encoding::BASE64;
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::{Method, RequestBuilder};
 use sha2::{Digest, Sha256};
 use testkit::app::{Backend, TestApp};

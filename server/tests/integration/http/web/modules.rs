@@ -7,7 +7,7 @@ use std::sync::Arc;
 use postern::assets;
 use postern_app::branding::Branding;
 use postern_app::ui::Script;
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::Url;
 use testkit::portal::TestPortal;
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use axum::Router;
 use axum::routing::get;
-use postern_core::testing::MemoryStore;
+use postern_testing::MemoryStore;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};

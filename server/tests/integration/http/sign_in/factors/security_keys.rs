@@ -1,6 +1,6 @@
 //! Status codes and response bodies of `/api/v1/security-keys`.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{ADA, GRACE, Owner};

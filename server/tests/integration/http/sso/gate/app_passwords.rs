@@ -1,6 +1,6 @@
 //! App passwords: forward-auth credentials for non-browser clients.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::RequestBuilder;
 use testkit::account::{ADA, Owner, signed_in, wait_for_emails};
 use testkit::app::{Backend, TestApp};

@@ -1,6 +1,6 @@
 //! Forward auth: the browser sign-in flow and auth subrequests from reverse proxies.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
 use serde_json::json;
 use tempfile::NamedTempFile;

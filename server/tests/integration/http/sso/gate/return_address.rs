@@ -1,6 +1,6 @@
 //! Forward auth: the return address of each tab, interrupted forms, refusals and the sign-out page.
 
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use testkit::account::{ADA, Owner, decline_passkey, forms, new_recovery_codes, pass_email_step_on, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Browser, TestResponse};

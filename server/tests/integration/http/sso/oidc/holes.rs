@@ -2,7 +2,7 @@
 
 use futures::future::join_all;
 use postern_app::applications::ApplicationFields;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{ADA, GRACE, Owner, forms, pass_email_step_on, signed_in};
 use testkit::app::{Backend, TestApp};

@@ -1,7 +1,7 @@
 //! What an application and its request demand of a session, and what the ID token says about it.
 
 use postern_app::applications::ApplicationFields;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::account::{

@@ -2,7 +2,7 @@
 
 use postern_app::applications::ApplicationFields;
 use postern_app::email::CodeForm;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use serde_json::json;
 use testkit::account::{
     ADA, Owner, codes_sent_to, emailed_link, forms, pass_email_step_on, pass_totp_step, wait_for_code,

@@ -1,7 +1,7 @@
 //! How tokens end, and how they do not: account changes, revocation and back-channel logout.
 
 use postern_app::applications::ApplicationFields;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use reqwest::StatusCode;
 use testkit::account::{ADA, GRACE, Owner, emailed_link, forms, pass_email_step, signed_in, wait_for_code};
 use testkit::app::TestApp;

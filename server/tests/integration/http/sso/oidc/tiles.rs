@@ -1,7 +1,7 @@
 //! Applications in "My applications".
 
 use postern_app::applications::ApplicationFields;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 
 use super::client::{Client, create_group, portal, settings};
 use crate::http::sign_in::step_up::add_key;

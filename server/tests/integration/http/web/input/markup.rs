@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use postern_core::model::Role;
-use postern_core::testing::Authenticator;
+use postern_testing::Authenticator;
 use scraper::Selector;
 use serde_json::json;
 use testkit::account::{

@@ -1,0 +1,21 @@
+//! Test doubles for everything outside the domain, and the conformance suite for stores.
+//!
+//! The crate uses only `postern-core`. Only tests and benchmarks may depend on it.
+
+mod authenticator;
+mod clock;
+mod entropy;
+mod memory;
+mod pool;
+pub mod store_suite;
+mod u2f_token;
+
+pub use authenticator::{
+    ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT, RegistrationDraft,
+    VERIFIED,
+};
+pub use clock::ManualClock;
+pub use entropy::SeededEntropy;
+pub use memory::MemoryStore;
+pub use pool::{BusyQueue, InlinePool};
+pub use u2f_token::{U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};
