@@ -7,6 +7,9 @@ use metrics::counter;
 
 use crate::model::{FactorKind, Refusal, SessionKind};
 
+/// The target of audit events in the process log. No log filter turns it off.
+pub const AUDIT_LOG_TARGET: &str = "postern::audit";
+
 /// Counter: verification attempts, by `factor` and `result`.
 pub const ATTEMPTS: &str = "postern_attempts_total";
 

@@ -8,7 +8,7 @@ use axum::extract::Request;
 use axum::middleware::{Next, from_fn_with_state};
 use http::{HeaderValue, header};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{Clock, Mailer};
+use postern_core::port::{Clock, MailServer, Mailer, StoreMemory, StoreStatus};
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
@@ -18,7 +18,7 @@ use super::service::AdminService;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
-use crate::audit::{Action, Actor, StoreMemory};
+use crate::audit::{Action, Actor};
 
 /// The maximum length of a log filter, in bytes.
 const MAX_FILTER_BYTES: usize = 1_000;
@@ -65,15 +65,6 @@ pub trait Process: Send + Sync {
     fn set_log_filter(&self, filter: &str) -> Result<String, String>;
 }
 
-/// The mail server, without its credentials.
-#[derive(Clone, Debug)]
-pub struct MailServer {
-    /// `host:port`.
-    pub address: String,
-    /// The `From` header of emails.
-    pub sender: String,
-}
-
 /// The state of scheduled backups.
 #[derive(Clone, Copy, Debug)]
 pub struct BackupStatus {
@@ -88,14 +79,6 @@ impl BackupStatus {
     pub fn is_overdue(&self) -> bool {
         self.age.is_some_and(|age| age > 2 * self.interval)
     }
-}
-
-pub struct StoreStatus {
-    /// Whether several processes can use the store at the same time, as with Redis.
-    pub is_shared: bool,
-    /// The version of redb or Redis, if it responds.
-    pub version: Option<String>,
-    pub is_up: bool,
 }
 
 const TAG: Tag =

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use data_encoding::HEXLOWER;
 use postern_core::engine::{InternalError, Transaction};
+use postern_core::metrics::AUDIT_LOG_TARGET;
 use postern_core::model::{EmailAddress, FactorKind};
 use postern_core::port::{Expect, Order};
 
@@ -13,9 +14,6 @@ use super::event::AuditEvent;
 use super::log::{AuditLog, EVENTS_PER_COMMIT, StoredEvent};
 use super::packed::PackedEvent;
 use super::tables;
-
-/// The target of the events in the process log. No log filter turns it off.
-pub const LOG_TARGET: &str = "postern::audit";
 
 /// How long the process that has chained events has for logging them, before another one does.
 const LOGGING_PERIOD: Duration = Duration::from_secs(5);
@@ -135,7 +133,7 @@ impl AuditLog {
 fn log(addition: &Segment) {
     for (event, position) in addition.replay() {
         tracing::info!(
-            target: LOG_TARGET,
+            target: AUDIT_LOG_TARGET,
             parent: None,
             id = event.id,
             time = %event.at,

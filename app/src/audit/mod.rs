@@ -28,7 +28,6 @@ mod sample;
 mod tables;
 mod verify;
 
-pub use append::LOG_TARGET;
 pub(crate) use backup::{AuditSnapshot, merge_after_restore};
 pub use chain::DailyCounts;
 pub(crate) use chain::epoch_day;
@@ -38,7 +37,7 @@ pub use event::{
 };
 pub use filter::{ApplicationFilter, AuditFilter, TextSearch};
 pub use log::AuditLog;
-pub use retention::{Limit, StoreMemory, Usage};
+pub use retention::{Limit, Usage};
 pub(crate) use sample::pending_event;
 pub(crate) use tables::{initial_key, is_audit_key};
 pub use verify::{ChainHead, Verification};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, RecordKey, Transaction};
-use postern_core::port::{Expect, Order};
+use postern_core::port::{Expect, Order, StoreMemory};
 use serde::{Deserialize, Serialize};
 
 use super::chain::{Class, Head, Segment};
@@ -35,13 +35,6 @@ const MEMORY_RESERVED_PERCENT: u64 = 25;
 
 /// From this percentage of its memory on, a store that refuses a write is taken to be full.
 const MEMORY_FULL_PERCENT: u64 = 95;
-
-/// The memory of the Redis primary that holds the log, in bytes.
-#[derive(Clone, Copy, Debug)]
-pub struct StoreMemory {
-    pub used: u64,
-    pub max: u64,
-}
 
 /// The size of the log, in bytes.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]

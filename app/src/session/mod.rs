@@ -19,7 +19,7 @@ pub(crate) use extract::{NoSession, StartSession};
 pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub(crate) use notes::NOTE_LIFETIME;
 pub use notes::Notes;
-pub use store::{EncryptedSessionStore, SessionRecords};
+pub use store::EncryptedSessionStore;
 pub use submissions::{
     Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submissions, Submitter,
     TOKEN_TTL,

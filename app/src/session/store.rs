@@ -7,32 +7,18 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_core::engine::records;
 use postern_core::model::Timestamp;
-use postern_core::port::{Expect, StoreError, Write, WriteOutcome};
+use postern_core::port::{Expect, HashedSessionId, SessionRecords, StoreError, Write, WriteOutcome};
 use sha2::{Digest, Sha256};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
-use tower_sessions::session_store::{Error, Result};
+use tower_sessions::session_store::Error;
 
 use super::tables::{self, SessionRecord};
 use crate::backend::Backend;
 
 /// How many ids are tried for a new session. Repeated collisions of 128 random bits mean that the store is broken.
 const MAX_COLLISIONS: usize = 8;
-
-/// Storage for encrypted sessions, by hashed id. Unlike [`SessionStore`], it reports which of several concurrent callers
-/// created or deleted a record. Every method fails if the store is unavailable.
-#[async_trait]
-pub trait SessionRecords: Send + Sync {
-    /// Stores a new record. It is a conflict if its id is taken.
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>>;
-    /// Overwrites a record if it exists.
-    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()>;
-    /// Returns a record, possibly one that has just expired.
-    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>>;
-    /// Deletes a record. Returns `false` if it did not exist.
-    async fn remove(&self, id: Id) -> Result<bool>;
-}
 
 /// A [`SessionStore`] that encrypts sessions before passing them to [`SessionRecords`].
 pub struct EncryptedSessionStore {
@@ -56,12 +42,12 @@ impl EncryptedSessionStore {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn remove(&self, id: &Id) -> Result<bool> {
-        self.records.remove(hash_id(id)).await
+    pub async fn remove(&self, id: &Id) -> Result<bool, Error> {
+        self.records.remove(hash_id(id)).await.map_err(backend_error)
     }
 
     /// Returns the hashed id of a session, and its encrypted data and expiry time.
-    fn encrypt(&self, record: &Record) -> Result<(Id, Vec<u8>)> {
+    fn encrypt(&self, record: &Record) -> Result<(HashedSessionId, Vec<u8>), Error> {
         let id = hash_id(&record.id);
         let Backend { records, entropy, .. } = &*self.backend;
         let plaintext = rmp_serde::to_vec(&(&record.data, expires_at(record)));
@@ -72,10 +58,10 @@ impl EncryptedSessionStore {
 
 #[async_trait]
 impl SessionStore for EncryptedSessionStore {
-    async fn create(&self, record: &mut Record) -> Result<()> {
+    async fn create(&self, record: &mut Record) -> Result<(), Error> {
         for _ in 0..MAX_COLLISIONS {
             let (id, ciphertext) = self.encrypt(record)?;
-            if self.records.insert(id, ciphertext, expires_at(record)).await?.is_done() {
+            if self.records.insert(id, ciphertext, expires_at(record)).await.map_err(backend_error)?.is_done() {
                 return Ok(());
             }
             record.id = Id::default();
@@ -83,15 +69,15 @@ impl SessionStore for EncryptedSessionStore {
         Err(Error::Backend("too many session id collisions".to_owned()))
     }
 
-    async fn save(&self, record: &Record) -> Result<()> {
+    async fn save(&self, record: &Record) -> Result<(), Error> {
         let (id, ciphertext) = self.encrypt(record)?;
-        self.records.update(id, ciphertext, expires_at(record)).await
+        self.records.update(id, ciphertext, expires_at(record)).await.map_err(backend_error)
     }
 
     /// Treats an unreadable record as missing, so that its browser can start a new session.
-    async fn load(&self, id: &Id) -> Result<Option<Record>> {
+    async fn load(&self, id: &Id) -> Result<Option<Record>, Error> {
         let hashed_id = hash_id(id);
-        let Some(ciphertext) = self.records.get(hashed_id).await? else { return Ok(None) };
+        let Some(ciphertext) = self.records.get(hashed_id).await.map_err(backend_error)? else { return Ok(None) };
         let key = tables::session(hashed_id);
         let Ok((data, expires_at)) = records::open::<SessionRecord>(&self.backend.records.sealer, &key, &ciphertext)
         else {
@@ -101,7 +87,7 @@ impl SessionStore for EncryptedSessionStore {
         Ok((self.backend.now() < expires_at).then(|| Record { id: *id, data, expiry_date: to_date(expires_at) }))
     }
 
-    async fn delete(&self, id: &Id) -> Result<()> {
+    async fn delete(&self, id: &Id) -> Result<(), Error> {
         self.remove(id).await.map(drop)
     }
 }
@@ -118,25 +104,30 @@ struct StoreRecords(Arc<Backend>);
 impl StoreRecords {
     async fn write(
         &self,
-        id: Id,
+        id: HashedSessionId,
         expect: Expect,
         ciphertext: Vec<u8>,
         expires_at: Timestamp,
-    ) -> Result<WriteOutcome<()>> {
+    ) -> Result<WriteOutcome<()>, StoreError> {
         let write = Write::new(tables::session(id), expect, ciphertext, Some(expires_at));
-        let outcome = self.0.store.write(write, self.0.now()).await.map_err(backend_error)?;
+        let outcome = self.0.store.write(write, self.0.now()).await?;
         Ok(WriteOutcome::done_if(outcome.is_done()))
     }
 }
 
 #[async_trait]
 impl SessionRecords for StoreRecords {
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>> {
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError> {
         self.write(id, Expect::Absent, ciphertext, expires_at).await
     }
 
-    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
-        let stored = self.0.store.load(&tables::session(id), self.0.now()).await.map_err(backend_error)?;
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError> {
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
         if let Some(stored) = stored {
             // On a conflict the concurrent save or delete wins, as if it had come later.
             self.write(id, Expect::Revision(stored.revision), ciphertext, expires_at).await?.ignore_conflict();
@@ -144,13 +135,13 @@ impl SessionRecords for StoreRecords {
         Ok(())
     }
 
-    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>> {
-        let stored = self.0.store.load(&tables::session(id), self.0.now()).await.map_err(backend_error)?;
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError> {
+        let stored = self.0.store.load(&tables::session(id), self.0.now()).await?;
         Ok(stored.map(|stored| stored.value))
     }
 
-    async fn remove(&self, id: Id) -> Result<bool> {
-        self.0.store.remove(&tables::session(id), self.0.now()).await.map_err(backend_error)
+    async fn remove(&self, id: HashedSessionId) -> Result<bool, StoreError> {
+        self.0.store.remove(&tables::session(id), self.0.now()).await
     }
 }
 
@@ -159,9 +150,9 @@ fn backend_error(StoreError(reason): StoreError) -> Error {
 }
 
 /// Returns the first 128 bits of the SHA-256 of a session id. Finding a preimage is as hard as guessing the id.
-fn hash_id(id: &Id) -> Id {
+fn hash_id(id: &Id) -> HashedSessionId {
     let digest = Sha256::digest(id.0.to_le_bytes());
-    Id(i128::from_le_bytes(std::array::from_fn(|index| digest[index])))
+    HashedSessionId(i128::from_le_bytes(std::array::from_fn(|index| digest[index])))
 }
 
 fn expires_at(record: &Record) -> Timestamp {

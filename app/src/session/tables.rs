@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use postern_core::engine::{KIB, RecordKey};
 use postern_core::model::{DeviceHandle, EmailAddress, SessionHandle, Timestamp, UserId};
-use postern_core::port::Key;
+use postern_core::port::{HashedSessionId, Key};
 use postern_core::seal::LookupKey;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -26,8 +26,8 @@ pub(super) enum Marker {
 pub(super) struct Outcome(#[serde(with = "serde_bytes")] pub Vec<u8>);
 
 /// A [`SessionRecord`], by the hash of its id. The session store encodes and encrypts it itself.
-pub(super) fn session(hashed_id: Id) -> Key {
-    Key::new(format_args!("session:{hashed_id}"), "record")
+pub(super) fn session(id: HashedSessionId) -> Key {
+    Key::new(format_args!("session:{}", Id(id.0)), "record")
 }
 
 /// Exists for a moment after a session has moved from `id` to a new one. Its value has no meaning.

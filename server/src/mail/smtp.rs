@@ -14,11 +14,10 @@ use lettre::transport::smtp::client::AsyncSmtpConnection;
 use lettre::transport::smtp::commands::{self, Data, Rcpt};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
 use lettre::{Address, Message};
-use postern_app::admin::status_api::MailServer;
 use postern_app::email::{self, Sender};
 use postern_app::i18n;
 use postern_core::model::{Email, EmailAddress, Language, Timestamp};
-use postern_core::port::{DeliveryError, Entropy, Mailer};
+use postern_core::port::{DeliveryError, Entropy, MailServer, Mailer};
 use tokio::time::{Instant, timeout};
 
 use super::auth::authenticate;

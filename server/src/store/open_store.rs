@@ -4,12 +4,10 @@ use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::admin::status_api::StoreStatus;
-use postern_app::audit::StoreMemory;
 use postern_app::backend::Backend;
 use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Store, StoreError};
+use postern_core::port::{Clock, Store, StoreError, StoreMemory, StoreStatus};
 
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;

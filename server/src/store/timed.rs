@@ -4,11 +4,8 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator, WriteOutcome};
-use tower_sessions::session::Id;
-use tower_sessions::session_store;
+use postern_core::port::{HashedSessionId, STORE_OPERATIONS, SessionRecords, Store, StoreDecorator, WriteOutcome};
 
 use super::error::Result;
 use crate::telemetry::metrics::Operation;
@@ -64,22 +61,22 @@ impl<S> TimedSessions<S> {
 impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
     async fn insert(
         &self,
-        id: Id,
+        id: HashedSessionId,
         ciphertext: Vec<u8>,
         expires_at: Timestamp,
-    ) -> session_store::Result<WriteOutcome<()>> {
+    ) -> Result<WriteOutcome<()>> {
         self.create.timed(self.inner.insert(id, ciphertext, expires_at)).await
     }
 
-    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> session_store::Result<()> {
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
         self.save.timed(self.inner.update(id, ciphertext, expires_at)).await
     }
 
-    async fn get(&self, id: Id) -> session_store::Result<Option<Vec<u8>>> {
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {
         self.load.timed(self.inner.get(id)).await
     }
 
-    async fn remove(&self, id: Id) -> session_store::Result<bool> {
+    async fn remove(&self, id: HashedSessionId) -> Result<bool> {
         self.delete.timed(self.inner.remove(id)).await
     }
 }

@@ -5,7 +5,7 @@ use std::io::{self, BufWriter, Write};
 use std::sync::{Arc, Mutex, PoisonError, mpsc};
 use std::time::Duration;
 
-use postern_app::audit;
+use postern_core::metrics::AUDIT_LOG_TARGET;
 use tracing::{Level, Metadata, Subscriber};
 use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
 use tracing_subscriber::filter::{FilterFn, Targets};
@@ -91,7 +91,7 @@ impl Logger {
 
 /// Parses a log filter. Audit events pass whatever it says.
 fn parse_filter(text: &str) -> anyhow::Result<Targets> {
-    Ok(text.parse::<Targets>()?.with_target(audit::LOG_TARGET, Level::INFO))
+    Ok(text.parse::<Targets>()?.with_target(AUDIT_LOG_TARGET, Level::INFO))
 }
 
 fn non_blocking(output: impl Write + Send + 'static) -> (NonBlocking, FlushGuard) {
@@ -211,7 +211,7 @@ mod tests {
     fn no_filter_turns_audit_events_off() {
         for text in ["off", "warn", "postern=error", "error,postern::audit=off"] {
             let filter = parse_filter(text).expect("a filter");
-            assert!(filter.would_enable(audit::LOG_TARGET, &Level::INFO), "{text}");
+            assert!(filter.would_enable(AUDIT_LOG_TARGET, &Level::INFO), "{text}");
             assert!(!filter.would_enable("postern::auth", &Level::INFO), "{text}");
         }
     }

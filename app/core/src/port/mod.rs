@@ -2,6 +2,8 @@
 //! expensive work. Their implementations are in `server/`, those for tests in `app/testkit`.
 
 mod decorator;
+mod sessions;
+mod status;
 mod store;
 mod work;
 
@@ -10,6 +12,8 @@ use async_trait::async_trait;
 use crate::model::{Email, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
+pub use sessions::{HashedSessionId, SessionRecords};
+pub use status::{MailServer, StoreMemory, StoreStatus};
 pub use store::{
     Commit, Content, Count, Expect, IDENTITY, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry,
     MAX_COMMIT_SIZE, MAX_POSTPONEMENT, NewJob, Operation, Order, PORTAL_SLOT, RecordChange, Revision, Scan, Scope,

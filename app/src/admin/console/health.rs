@@ -1,7 +1,9 @@
 //! The store and the mail server, as this instance sees them.
 
+use postern_core::port::{MailServer, StoreStatus};
+
 use super::components::Status;
-use crate::admin::status_api::{MailServer, Process, StoreStatus};
+use crate::admin::status_api::Process;
 use crate::admin::{AdminService, MailStatus, Result};
 use crate::ui::prelude::*;
 

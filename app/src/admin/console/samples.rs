@@ -5,13 +5,13 @@ use std::time::Duration;
 use postern_core::model::{
     AdminToken, AdminTokenValue, AppPasswordValue, DisplayAddress, EmailAddress, Permission, Role,
 };
+use postern_core::port::{MailServer, StoreStatus};
 
 use super::health::Health;
 use super::{
     Frame, Totals, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview, people,
     person, settings,
 };
-use crate::admin::status_api::{MailServer, StoreStatus};
 use crate::admin::{AccountState, AccountSummary, MailStatus};
 use crate::directory::{LinkStatus, LinkView};
 use crate::settings::Settings;

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use postern_core::model::{Permission, Timestamp};
+use postern_core::port::MailServer;
 use postern_core::rules::features::Availability;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
@@ -10,7 +11,7 @@ use super::components::{Columns, ConsolePage, Panel, SCRIPTS, Section, Status};
 use super::email::{server_reply, test_email_section};
 use super::health::Health;
 use super::{Frame, directory, load};
-use crate::admin::status_api::{MailServer, Process};
+use crate::admin::status_api::Process;
 use crate::admin::{AdminService, MailStatus, Result};
 use crate::i18n::{self, time};
 use crate::settings::Settings;

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use fred::prelude::{Client, ClientLike as _, Error, FredResult, Value};
 use fred::types::{ClusterHash, CustomCommand, InfoKind};
-use postern_app::audit::StoreMemory;
+use postern_core::port::StoreMemory;
 
 use super::errors::failure;
 use crate::telemetry::RateLimit;

@@ -10,17 +10,17 @@ use async_trait::async_trait;
 use data_encoding::BASE64_NOPAD;
 use fred::interfaces::KeysInterface as _;
 use fred::prelude::Client;
-use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, WriteOutcome};
+use postern_core::port::{Clock, HashedSessionId, SessionRecords, StoreError, WriteOutcome};
 use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
-use tower_sessions::session_store::{Error, Result};
+use tower_sessions::session_store::{self, Error};
 use tower_sessions_redis_store::RedisStore as RedisSessionStore;
 
 use super::errors::{describe, failure};
 use super::{Ack, RedisStore};
+use crate::store::error::{Result, store_error};
 
 /// Extra TTL added to session keys to tolerate clock skew between instances.
 const TTL_MARGIN: Duration = Duration::from_mins(1);
@@ -42,7 +42,7 @@ impl RedisSessions {
     /// Runs an operation of the library on the primary that has the session.
     async fn send<T, F>(&self, id: Id, ack: Ack, operation: impl Fn(RedisSessionStore<Client>) -> F) -> Result<T>
     where
-        F: Future<Output = Result<T>>,
+        F: Future<Output = session_store::Result<T>>,
     {
         let key = id.to_string();
         let operation = &operation;
@@ -53,7 +53,7 @@ impl RedisSessions {
                 result => Ok(result),
             }
         };
-        self.store.send(&key, ack, command).await.map_err(|error| Error::Backend(describe(&error)))?
+        self.store.send(&key, ack, command).await.map_err(|error| StoreError(describe(&error)))?.map_err(store_error)
     }
 
     #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
@@ -66,8 +66,13 @@ impl RedisSessions {
 
 #[async_trait]
 impl SessionRecords for RedisSessions {
-    async fn insert(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<WriteOutcome<()>> {
-        let record = &self.record(id, &ciphertext, expires_at);
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>> {
+        let record = &self.record(Id(id.0), &ciphertext, expires_at);
         let create = |sessions: RedisSessionStore<Client>| async move {
             let mut record = record.clone();
             sessions.create(&mut record).await?;
@@ -76,26 +81,27 @@ impl SessionRecords for RedisSessions {
         let id = self.send(record.id, Ack::Replicas, create).await?;
         // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
         if id != record.id {
-            self.remove(id).await?;
+            self.remove(HashedSessionId(id.0)).await?;
         }
         Ok(WriteOutcome::done_if(id == record.id))
     }
 
-    async fn update(&self, id: Id, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
-        let record = &self.record(id, &ciphertext, expires_at);
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
+        let record = &self.record(Id(id.0), &ciphertext, expires_at);
         self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
     }
 
-    async fn get(&self, id: Id) -> Result<Option<Vec<u8>>> {
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {
+        let id = Id(id.0);
         let record = self.send(id, Ack::Primary, |sessions| async move { sessions.load(&id).await }).await?;
         let decode = |record: Record| BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok();
         Ok(record.and_then(decode))
     }
 
     /// Sends `DEL` directly, because the library does not report whether the key existed.
-    async fn remove(&self, id: Id) -> Result<bool> {
-        let key = &id.to_string();
+    async fn remove(&self, id: HashedSessionId) -> Result<bool> {
+        let key = &Id(id.0).to_string();
         let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
-        Ok(deleted.await.map_err(|error| Error::Backend(describe(&error)))? == 1)
+        Ok(deleted.await.map_err(|error| StoreError(describe(&error)))? == 1)
     }
 }

@@ -11,6 +11,7 @@ pub mod samples;
 use std::sync::Arc;
 
 use postern_core::model::Permission;
+use postern_core::port::StoreMemory;
 
 use super::components::{ConsolePage, SCRIPTS};
 use super::directory::Directory;
@@ -20,7 +21,6 @@ use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::Overview;
 use crate::admin::status_api::{BackupStatus, Process};
 use crate::admin::{AdminService, Result};
-use crate::audit::StoreMemory;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::Admin;

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use postern_core::model::Role;
+use postern_core::port::StoreStatus;
 
 use super::{PAGE, Report, view};
 use crate::admin::console::health::Health;
@@ -10,7 +11,7 @@ use crate::admin::console::samples::healthy;
 use crate::admin::console::{Frame, Totals, directory};
 use crate::admin::email::RejectedInvitations;
 use crate::admin::overview::{Administrators, Overview};
-use crate::admin::status_api::{BackupStatus, StoreStatus};
+use crate::admin::status_api::BackupStatus;
 use crate::audit::{DailyCounts, Usage};
 use crate::ui::path::Page;
 use crate::ui::samples::{Samples, at};

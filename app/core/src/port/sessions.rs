@@ -1,0 +1,29 @@
+//! Storage for browser sessions, which on Redis are kept apart from the records of the [`Store`](super::Store).
+
+use async_trait::async_trait;
+
+use super::store::{StoreError, WriteOutcome};
+use crate::model::Timestamp;
+
+/// The hash of the id in a session's cookie. The id itself is never stored.
+#[derive(Clone, Copy, Debug)]
+pub struct HashedSessionId(pub i128);
+
+/// Storage for encrypted sessions. It reports which of several concurrent callers created or deleted a record. Every
+/// method fails if the store is unavailable.
+#[async_trait]
+pub trait SessionRecords: Send + Sync {
+    /// Stores a new record. It is a conflict if its id is taken.
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>, StoreError>;
+    /// Overwrites a record if it exists.
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<(), StoreError>;
+    /// Returns a record, possibly one that has just expired.
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>, StoreError>;
+    /// Deletes a record. Returns `false` if it did not exist.
+    async fn remove(&self, id: HashedSessionId) -> Result<bool, StoreError>;
+}

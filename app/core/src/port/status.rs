@@ -1,0 +1,26 @@
+//! What the adapters report about themselves, for operators.
+
+/// The kind and the state of the store.
+pub struct StoreStatus {
+    /// Whether several processes can use the store at the same time, as with Redis.
+    pub is_shared: bool,
+    /// The version of redb or Redis, if it responds.
+    pub version: Option<String>,
+    pub is_up: bool,
+}
+
+/// The memory of the Redis primary that holds identity data and the audit log, in bytes.
+#[derive(Clone, Copy, Debug)]
+pub struct StoreMemory {
+    pub used: u64,
+    pub max: u64,
+}
+
+/// The mail server, without its credentials.
+#[derive(Clone, Debug)]
+pub struct MailServer {
+    /// `host:port`.
+    pub address: String,
+    /// The `From` header of emails.
+    pub sender: String,
+}
