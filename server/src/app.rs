@@ -13,12 +13,13 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use postern_app::Services;
 use postern_app::admin::status_api::{AdminState, BackupStatus, Operators, Process};
-use postern_app::admin::{AdminAuthenticator, AdminService};
+use postern_app::admin::{Admin, AdminAuthenticator, AdminService};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{self, FactorModule};
 use postern_app::maintenance::{self, OpenError, StoreState};
 use postern_app::quorum::Streams;
-use postern_app::session::Sessions;
+use postern_app::radius::REQUESTS_METRIC;
+use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
 use postern_core::model::Timestamp;
@@ -31,7 +32,7 @@ use tokio::time::sleep;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
 use crate::backup::{BackupSchedule, newest_backup};
-use crate::config::{BackupSettings, CertificateSource, Config, Mail};
+use crate::config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::ldap::{LdapReader, ReadLimits};
 use crate::listener::acme::{self, AcmeClient};
@@ -131,9 +132,10 @@ impl App {
         }
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.client_hosts)?;
-        let mut store = store::open_with_retry(config).await?;
+        let mut store = config.store().open_with_retry().await?;
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
+            ::metrics::describe_counter!(REQUESTS_METRIC, "RADIUS datagrams, by result");
             store = store.with_metrics();
         }
         let email_queued = Arc::new(Notify::new());
@@ -208,7 +210,10 @@ impl App {
         let streams = Streams::new(self.listener.caps.per_network);
         let open_streams = streams.clone();
         self.tasks.add_graceful(|shutdown| shutdown.map(move |()| open_streams.close()));
-        let session_store = self.store.sessions(services.backend.clone(), &platform.clock);
+        let session_store = match self.store.session_records(Arc::clone(&platform.clock)) {
+            Some(records) => EncryptedSessionStore::with_records(records, services.backend.clone()),
+            None => EncryptedSessionStore::new(services.backend.clone()),
+        };
         self.router = router::router(RouterConfig {
             config,
             services,
@@ -229,12 +234,12 @@ impl App {
         platform: &Platform,
         process: Arc<dyn Process>,
     ) -> Option<Operators> {
-        let admin = config.admin.clone()?;
-        if let Some(logger) = platform.logger.clone().filter(|_| store::is_shared(config)) {
+        let AdminCredentials { user, password } = config.admin.clone()?;
+        if let Some(logger) = platform.logger.clone().filter(|_| config.store().is_shared()) {
             self.tasks.add(follow_log_filter(self.services.admin.clone(), logger, platform.clock.now()));
         }
         Some(Operators(Arc::new(AdminState {
-            authenticator: AdminAuthenticator::new(self.services.backend.clone(), admin),
+            authenticator: AdminAuthenticator::new(self.services.backend.clone(), Admin { user, password }),
             process,
             service: self.services.admin.clone(),
             clock: Arc::clone(&platform.clock),
@@ -376,7 +381,7 @@ async fn open_services(
     };
     let settings = Settings {
         is_demo: config.is_demo(),
-        is_store_shared: store::is_shared(config),
+        is_store_shared: config.store().is_shared(),
         origin: config.public_origin.as_str().to_owned(),
         listen_address: config.address,
         terminates_tls: config.tls.is_some(),
@@ -409,7 +414,7 @@ async fn open_services(
 /// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
 pub async fn open_for_command(config: &Config) -> Result<Arc<Services>> {
     let keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
-    let store = store::open(config).await?;
+    let store = config.store().open().await?;
     if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
         bail!("the store is empty; start the server first");
     }

@@ -43,17 +43,17 @@ pub(super) async fn run(config: &Config, connect: bool) -> Result<()> {
 
 /// Checks the store. Returns a summary.
 pub async fn probe_store(config: &Config) -> Result<String> {
-    if !store::is_shared(config) {
+    if !config.store().is_shared() {
         let dir = &config.data_dir;
         if let Some(summary) = check_running_portal(config).await? {
             return Ok(summary);
         }
-        if !store::exists(config) {
+        if !config.store().exists() {
             check_writable(dir).with_context(|| format!("cannot create data_dir {}", dir.display()))?;
             return Ok(format!("not created yet; the first start creates it in {} (data_dir)", dir.display()));
         }
     }
-    let open_store = store::open(config).await?;
+    let open_store = config.store().open().await?;
     open_store.store().ping().await?;
     open_store.probe_shards().await?;
     let master_keys = config.existing_master_keys()?.unwrap_or_default();

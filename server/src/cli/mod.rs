@@ -226,8 +226,10 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             })?;
             // Only `serve` logs to stdout; other commands use it for their output.
             let (logger, _flush) = match command {
-                Command::Serve => Logger::install(&config, io::stdout(), io::stdout().is_terminal())?,
-                _ => Logger::install(&config, progress::Stderr, io::stderr().is_terminal())?,
+                Command::Serve => {
+                    Logger::install(&config.log, config.log_format, io::stdout(), io::stdout().is_terminal())?
+                }
+                _ => Logger::install(&config.log, config.log_format, progress::Stderr, io::stderr().is_terminal())?,
             };
             if matches!(command, Command::Serve) {
                 crate::telemetry::log_panics();

@@ -61,7 +61,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     let platform = Platform::default();
     let now = platform.clock.now();
     let Some(path) = &args.file else {
-        undo_move(&*store::open(config).await?.store(), now).await?;
+        undo_move(&*config.store().open().await?.store(), now).await?;
         outln!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
@@ -83,13 +83,13 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     }
     let as_of = snapshot.as_of;
     config.make_data_dir()?;
-    let (report, identity) = if store::is_shared(config) {
+    let (report, identity) = if config.store().is_shared() {
         command.restore_in_place(snapshot).await?
     } else {
         command.restore_embedded(snapshot).await?
     };
     store::write_marker(&config.data_dir, &identity);
-    store::chown_files(config)?;
+    config.store().chown_files()?;
     print_report(&report, as_of, vaults_as_of);
     if args.at.is_some() && !args.discard_newer {
         outln!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
@@ -210,7 +210,7 @@ impl Restore<'_> {
 
     /// Restores into Redis, which cannot rename a set of keys atomically.
     async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
-        let open_store = store::open(self.config).await?;
+        let open_store = self.config.store().open().await?;
         let target = open_store.store();
         let as_of = snapshot.as_of;
         store::check_no_instances(&*target).await?;
@@ -227,7 +227,7 @@ impl Restore<'_> {
         let dir = &self.config.data_dir;
         let as_of = snapshot.as_of;
         let mut existing = None;
-        if store::exists(self.config) {
+        if self.config.store().exists() {
             ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
             drop(EmbeddedStore::lock(dir)?);
@@ -239,7 +239,7 @@ impl Restore<'_> {
             existing.abandon();
         }
         let plan = plan?;
-        let lock = (self.args.replace && store::exists(self.config)).then(|| EmbeddedStore::lock(dir));
+        let lock = (self.args.replace && self.config.store().exists()).then(|| EmbeddedStore::lock(dir));
         let lock = lock.transpose()?;
 
         let staging = self.staging_config();
@@ -248,10 +248,10 @@ impl Restore<'_> {
             _ => staging.make_data_dir()?,
         }
         let result = async {
-            let outcome = self.write(plan, &store::open(&staging).await?, as_of).await?;
+            let outcome = self.write(plan, &staging.store().open().await?, as_of).await?;
             if lock.is_some() {
                 outln!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
-            } else if store::exists(self.config) {
+            } else if self.config.store().exists() {
                 bail!("a portal was started during the restore: stop it, and use --replace");
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;

@@ -92,7 +92,7 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     let stop = app.shutdown_token().cancelled_owned();
     let commands = super::operator::listen(config, Arc::clone(&app.services), Arc::clone(&app.health.mail), stop);
     let store = app.store.store();
-    let lease = if store::is_shared(config) { Some(InstanceLease::acquire(store).await) } else { None };
+    let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
     let address = socket.local_addr()?;
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
     if io::stderr().is_terminal() {

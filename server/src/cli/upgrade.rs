@@ -17,9 +17,9 @@ use crate::store;
 ///
 /// Fails if the store is missing, unavailable, closed or of another version.
 pub async fn run(config: &Config, prints_json: bool) -> Result<()> {
-    ensure!(store::exists(config), "there is no store in {}; check data_dir", config.data_dir.display());
+    ensure!(config.store().exists(), "there is no store in {}; check data_dir", config.data_dir.display());
 
-    let store = store::open(config).await?;
+    let store = config.store().open().await?;
     maintenance::check_layout(&*store.store(), SystemClock.now()).await?;
 
     if prints_json {

@@ -28,15 +28,17 @@ use std::time::Duration;
 use std::{fs, io};
 
 use ipnet::IpNet;
-use postern_app::admin::Admin;
 use postern_app::applications::{Declarations, GateSettings};
 use postern_app::branding::{Accent, Branding, Logo};
 use postern_app::settings;
+pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
 use postern_app::settings::{RawValues, Settings, Source, computed, list, optional, setting};
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 use postern_core::seal::{MasterBytes, PasswordHash};
 
+use crate::store::{RedisSettings, StoreConfig};
+use crate::telemetry::LogFormat;
 pub use apps::ConfiguredApps;
 pub use backup::{BackupSettings, Retention};
 pub use ldap::{LdapKind, LdapSettings};
@@ -46,14 +48,10 @@ pub use master_keys::{MasterKeyError, MasterKeys};
 pub(crate) use master_keys::{new_master_key, parse as parse_master_keys};
 pub use origin::PublicOrigin;
 pub(crate) use parse::log_filter;
-pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
-pub use redis::RedisSettings;
-pub(crate) use redis::without_tls;
+use parse::{days, duration, integer, one_of, zero_disables};
 pub use sources::ConfigSources;
 pub(crate) use sources::{DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
-
-use parse::{days, duration, integer, one_of, zero_disables};
 
 /// The version of Postern, including the commit in a release build.
 pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));
@@ -105,7 +103,7 @@ settings! {
             }),
         /// Number of time steps that a TOTP code may be early or late: 0 or 1.
         pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
-        /// What `postern_app` reads. The fields that are not settings of their own are set when the services are opened.
+        /// What use cases and pages read. The fields that are not settings of their own are set when the services are opened.
         pub settings: Settings = Settings::section(),
         /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
         /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
@@ -133,10 +131,10 @@ settings! {
                 }
                 Some(metrics)
             }),
-        pub admin: Option<Admin> = AdminSection::section().validate(|AdminSection { user, password }, reader| {
+        pub admin: Option<AdminCredentials> = AdminSection::section().validate(|AdminSection { user, password }, reader| {
             reader.require_with("admin.password_hash", "admin.user");
             reader.require_with("admin.user", "admin.password_hash");
-            Some(user.zip(password).map(|(user, password)| Admin { user, password }))
+            Some(user.zip(password).map(|(user, password)| AdminCredentials { user, password }))
         }),
         /// Log filter: `error`, `warn`, `info`, `debug`, `trace`, or a list of `target=level`.
         pub log: String = setting("log", "info", log_filter).allow_array(),
@@ -211,11 +209,11 @@ pub enum FrontPage {
     Walkthrough,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LogFormat {
-    Auto,
-    Pretty,
-    Json,
+/// Who may use the status routes of the admin API.
+#[derive(Clone, Debug)]
+pub struct AdminCredentials {
+    pub user: String,
+    pub password: PasswordHash,
 }
 
 /// Error returned when the data directory cannot be created.
@@ -261,6 +259,11 @@ impl Config {
     /// Merges the sources without parsing the values.
     pub(crate) fn raw_values(sources: &ConfigSources) -> RawValues {
         sources::merge(sources, &SETTINGS).0.values
+    }
+
+    /// Returns which store is configured.
+    pub fn store(&self) -> StoreConfig<'_> {
+        StoreConfig { data_dir: &self.data_dir, redis_url: self.redis_url.as_ref(), redis: &self.redis }
     }
 
     pub fn is_demo(&self) -> bool {

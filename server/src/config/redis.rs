@@ -8,35 +8,28 @@ use postern_app::settings::{Field, ParseResult, expected, optional, setting};
 use postern_core::model::Secret;
 
 use super::parse::{self, duration, integer};
+use crate::store::{RedisSettings, without_tls};
 
 settings! {
-    #[derive(Clone, Debug)]
-    pub struct RedisSettings {
+    struct RedisSection {
         /// Key prefix, for running several portals on one Redis. Session keys have no prefix.
-        pub prefix: String = setting("redis.prefix", "postern:", parse_prefix),
+        prefix: String = setting("redis.prefix", RedisSettings::DEFAULT_PREFIX, parse_prefix),
         /// How long to wait for Redis at startup: 0s to 1h.
-        pub start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
+        start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
         /// Number of replicas that must acknowledge a write, so that a failover cannot lose it: 0 to 10. The request
         /// fails if fewer do so within a second. For high availability, set it to 1 and run two replicas.
-        pub wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
+        wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
         /// PEM file with the CA certificates to trust for Redis, instead of the system's.
-        pub ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
+        ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
         /// PEM file with the client certificate chain, for a Redis that requires one.
-        pub certificate_file: Option<PathBuf> = optional("redis.certificate_file", parse::file),
+        certificate_file: Option<PathBuf> = optional("redis.certificate_file", parse::file),
         /// PEM file with the client certificate's private key.
-        pub key_file: Option<PathBuf> = optional("redis.key_file", parse::file),
-    }
-}
-
-impl Default for RedisSettings {
-    /// Returns the default settings, but without waiting for Redis.
-    fn default() -> Self {
-        Self { start_wait: Duration::ZERO, ..Self::section().default_value() }
+        key_file: Option<PathBuf> = optional("redis.key_file", parse::file),
     }
 }
 
 pub(super) fn section() -> Field<RedisSettings> {
-    RedisSettings::section().validate(|settings, reader| {
+    RedisSection::section().validate(|section, reader| {
         reader.require_with("redis.key_file", "redis.certificate_file");
         reader.require_with("redis.certificate_file", "redis.key_file");
         if reader.text("redis.url").and_then(without_tls).is_none() {
@@ -48,14 +41,10 @@ pub(super) fn section() -> Field<RedisSettings> {
         } else if !reader.is_set("redis.ca_file") && !parse::has_system_roots() {
             reader.error("redis.url", format!("{}, or set redis.ca_file", parse::NO_SYSTEM_ROOTS));
         }
-        Some(settings)
-    })
-}
 
-/// Returns a `rediss` URL with the corresponding `redis` scheme, or `None` if it does not use TLS. fred can parse the
-/// former only if the system has CA certificates.
-pub(crate) fn without_tls(url: &str) -> Option<String> {
-    url.strip_prefix("rediss").map(|rest| format!("redis{rest}"))
+        let RedisSection { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file } = section;
+        Some(RedisSettings { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file })
+    })
 }
 
 pub(super) fn parse_url(text: &str) -> ParseResult<Secret<String>> {

@@ -13,5 +13,5 @@ pub(crate) use self::embedded::{JoinOnDrop, install_panic_hook};
 pub use self::error::OpenError;
 pub(crate) use self::instances::{InstanceLease, check_no_instances};
 pub(crate) use self::marker::{marker_path, read_marker, write_marker};
-pub(crate) use self::open_store::{OpenStore, chown_files, exists, is_shared, open, open_with_retry};
-pub use self::redis::{RedisSessions, RedisStore};
+pub use self::open_store::{OpenStore, StoreConfig};
+pub use self::redis::{RedisSessions, RedisSettings, RedisStore, without_tls};

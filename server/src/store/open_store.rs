@@ -1,20 +1,19 @@
 //! Opens the configured storage backend, and provides backend-specific session storage and garbage collection.
 
 use std::os::unix::fs::{MetadataExt as _, lchown};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::backend::Backend;
-use postern_app::session::EncryptedSessionStore;
-use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Store, StoreError, StoreMemory, StoreStatus};
+use futures::future::BoxFuture;
+use postern_core::model::{Secret, Timestamp};
+use postern_core::port::{Clock, SessionRecords, Store, StoreError, StoreMemory, StoreStatus};
 
 use super::embedded::{ChangeLog, EmbeddedStore};
 use super::error::OpenError;
 use super::marker::marker_path;
-use super::redis::{RedisSessions, RedisStore};
+use super::redis::{RedisSessions, RedisSettings, RedisStore};
 use super::timed::{TimedSessions, TimedStore};
-use crate::config::{Config, RedisSettings};
 
 /// How often the embedded store removes expired rows.
 const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
@@ -42,52 +41,68 @@ enum Adapter {
     Redis(Arc<RedisStore>),
 }
 
-/// Opens the configured store without retrying, for CLI commands.
-pub async fn open(config: &Config) -> Result<OpenStore, OpenError> {
-    open_with(config, RedisSettings { start_wait: Duration::ZERO, ..config.redis.clone() }).await
+/// Which store to open.
+#[derive(Clone, Copy, Debug)]
+pub struct StoreConfig<'a> {
+    /// Has the embedded store, and the marker of either store.
+    pub data_dir: &'a Path,
+    /// `None` selects the embedded store.
+    pub redis_url: Option<&'a Secret<String>>,
+    pub redis: &'a RedisSettings,
 }
 
-/// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
-pub async fn open_with_retry(config: &Config) -> Result<OpenStore, OpenError> {
-    let store = open_with(config, config.redis.clone()).await?;
-    if let Adapter::Redis(redis) = &store.adapter {
-        redis.check_setup().await?;
+impl<'a> StoreConfig<'a> {
+    /// Opens the configured store without retrying, for CLI commands.
+    pub fn open(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
+        Box::pin(
+            async move { self.open_with(RedisSettings { start_wait: Duration::ZERO, ..self.redis.clone() }).await },
+        )
     }
-    Ok(store)
-}
 
-async fn open_with(config: &Config, redis: RedisSettings) -> Result<OpenStore, OpenError> {
-    let Some(url) = &config.redis_url else {
-        let store = Arc::new(EmbeddedStore::open(&config.data_dir)?);
-        return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
-    };
-    let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
-    Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
-}
-
-/// Whether several processes can use the store at the same time.
-pub fn is_shared(config: &Config) -> bool {
-    config.redis_url.is_some()
-}
-
-/// Returns whether the store already exists. Always `true` for Redis.
-pub fn exists(config: &Config) -> bool {
-    is_shared(config) || EmbeddedStore::exists_in(&config.data_dir)
-}
-
-/// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,
-/// to prevent privilege escalation.
-pub fn chown_files(config: &Config) -> std::io::Result<()> {
-    let owner = std::fs::metadata(&config.data_dir)?;
-    for path in [EmbeddedStore::path_in(&config.data_dir), marker_path(&config.data_dir)] {
-        match std::fs::symlink_metadata(&path) {
-            Ok(file) if (file.uid(), file.gid()) != (owner.uid(), owner.gid()) => {
-                lchown(&path, Some(owner.uid()), Some(owner.gid()))?;
+    /// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
+    pub fn open_with_retry(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
+        Box::pin(async move {
+            let store = self.open_with(self.redis.clone()).await?;
+            if let Adapter::Redis(redis) = &store.adapter {
+                redis.check_setup().await?;
             }
-            _ => {}
-        }
+            Ok(store)
+        })
     }
-    Ok(())
+
+    async fn open_with(self, redis: RedisSettings) -> Result<OpenStore, OpenError> {
+        let Some(url) = self.redis_url else {
+            let store = Arc::new(EmbeddedStore::open(self.data_dir)?);
+            return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
+        };
+        let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
+        Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
+    }
+
+    /// Whether several processes can use the store at the same time.
+    pub fn is_shared(self) -> bool {
+        self.redis_url.is_some()
+    }
+
+    /// Returns whether the store already exists. Always `true` for Redis.
+    pub fn exists(self) -> bool {
+        self.is_shared() || EmbeddedStore::exists_in(self.data_dir)
+    }
+
+    /// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,
+    /// to prevent privilege escalation.
+    pub fn chown_files(self) -> std::io::Result<()> {
+        let owner = std::fs::metadata(self.data_dir)?;
+        for path in [EmbeddedStore::path_in(self.data_dir), marker_path(self.data_dir)] {
+            match std::fs::symlink_metadata(&path) {
+                Ok(file) if (file.uid(), file.gid()) != (owner.uid(), owner.gid()) => {
+                    lchown(&path, Some(owner.uid()), Some(owner.gid()))?;
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
 }
 
 impl OpenStore {
@@ -151,10 +166,10 @@ impl OpenStore {
         }
     }
 
-    pub fn sessions(&self, backend: Arc<Backend>, clock: &Arc<dyn Clock>) -> EncryptedSessionStore {
-        let Adapter::Redis(redis) = &self.adapter else { return EncryptedSessionStore::new(backend) };
-        let records = RedisSessions::new(redis, Arc::clone(clock));
-        EncryptedSessionStore::with_records(TimedSessions::new(records), backend)
+    /// Returns the storage for sessions on Redis. `None` for the embedded store, in which they are ordinary records.
+    pub fn session_records(&self, clock: Arc<dyn Clock>) -> Option<impl SessionRecords + use<>> {
+        let Adapter::Redis(redis) = &self.adapter else { return None };
+        Some(TimedSessions::new(RedisSessions::new(redis, clock)))
     }
 
     /// Waits for an unrecoverable store error and returns its message. Never resolves for Redis, which reconnects.

@@ -15,8 +15,6 @@ use tracing_subscriber::registry::LookupSpan;
 use tracing_subscriber::util::SubscriberInitExt as _;
 use tracing_subscriber::{Layer, Registry, reload};
 
-use crate::config::{Config, LogFormat};
-
 const BUFFERED_LINES: usize = 16 * 1024;
 const BATCH_BYTES: usize = 64 * 1024;
 const BATCH_INTERVAL: Duration = Duration::from_millis(5);
@@ -25,6 +23,14 @@ const REPORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Prefixes of crates that log commands, cookies or frames at `debug` and `trace`.
 const VERBOSE_CRATES: [&str; 5] = ["h2", "hyper", "rustls", "server_fn", "tower_sessions"];
+
+/// The setting `log_format`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LogFormat {
+    Auto,
+    Pretty,
+    Json,
+}
 
 /// A handle to the global subscriber.
 #[derive(Clone, Debug)]
@@ -37,15 +43,16 @@ pub struct Logger {
 impl Logger {
     /// Installs the global subscriber. Keep the guard until the process exits.
     pub(crate) fn install(
-        config: &Config,
+        filter: &str,
+        format: LogFormat,
         output: impl Write + Send + 'static,
         is_terminal: bool,
     ) -> anyhow::Result<(Self, FlushGuard)> {
-        let (filter, handle) = reload::Layer::new(parse_filter(&config.log)?);
+        let (targets, handle) = reload::Layer::new(parse_filter(filter)?);
         let (writer, guard) = non_blocking(output);
-        let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(&config.log) };
-        let format = format_layer(config.log_format, is_terminal, BoxMakeWriter::new(writer));
-        Registry::default().with(filter).with(format).try_init()?;
+        let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(filter) };
+        let format = format_layer(format, is_terminal, BoxMakeWriter::new(writer));
+        Registry::default().with(targets).with(format).try_init()?;
         Ok((logger, guard))
     }
 
@@ -117,7 +124,7 @@ impl<W: Write> Write for Batches<W> {
 
 /// Flushes buffered lines when dropped, for at most [`FLUSH_TIMEOUT`].
 #[must_use]
-pub(crate) struct FlushGuard(Option<WorkerGuard>);
+pub struct FlushGuard(Option<WorkerGuard>);
 
 impl Drop for FlushGuard {
     fn drop(&mut self) {

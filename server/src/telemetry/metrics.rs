@@ -82,7 +82,6 @@ pub fn install(started_at: Timestamp) {
     describe_counter!(SESSIONS_CREATED, "Sessions created, by kind");
     describe_counter!(SESSIONS_ENDED, "Sessions ended before they expired, by kind");
     describe_counter!(POST_COMMIT_ERRORS, "Steps that failed after a committed change");
-    describe_counter!(postern_app::radius::REQUESTS_METRIC, "RADIUS datagrams, by result");
     gauge!(BUILD_INFO, "version" => env!("CARGO_PKG_VERSION")).set(1);
     set(START_TIME, started_at.unix_secs());
 }

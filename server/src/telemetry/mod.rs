@@ -10,8 +10,8 @@ use std::time::Duration;
 
 use crate::process;
 
-pub use logging::Logger;
 pub(crate) use logging::log_panics;
+pub use logging::{FlushGuard, LogFormat, Logger};
 pub(crate) use rate_limit::RateLimit;
 
 /// Formats an error with its chain of causes, except those that its message already includes.

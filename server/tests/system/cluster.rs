@@ -4,8 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
-use postern::config::RedisSettings;
-use postern::store::RedisStore;
+use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Expect, Key, Lane, LoadedRecord, NewJob, RecordChange, Store, Write, WriteOutcome};
 use testkit::redis::RedisServer;

@@ -93,8 +93,8 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
         ("mail", check::probe_mail(config).await.map_or_else(problem, |text| (Good, text))),
     ];
     // The store check has already reported any error.
-    if store::is_shared(config)
-        && let Ok(store) = store::open(config).await
+    if config.store().is_shared()
+        && let Ok(store) = config.store().open().await
         && let Ok(advice) = store.advice(SystemClock.now()).await
     {
         findings.extend(advice.into_iter().map(|text| ("redis", (Advice, text))));
@@ -201,7 +201,7 @@ fn warnings(application: ApplicationView, declared: &Catalog) -> Vec<Warning> {
 async fn check_audit_log(config: &Config) -> Option<Finding> {
     let usage = operator::audit_usage(config).await.ok()?;
     let memory =
-        if store::is_shared(config) { store::open(config).await.ok()?.identity_memory().await.ok()? } else { None };
+        if config.store().is_shared() { config.store().open().await.ok()?.identity_memory().await.ok()? } else { None };
     let size = format!("takes {} of {} bytes (audit.max_bytes)", usage.bytes, usage.max_bytes);
     Some(usage.warning(memory).map_or((Good, size), |warning| (Advice, warning)))
 }

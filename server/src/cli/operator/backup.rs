@@ -68,8 +68,8 @@ async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<
 
 /// Checks that the store exists and that no portal runs on it.
 async fn check_stopped(config: &Config) -> Result<()> {
-    if store::is_shared(config) {
-        return Ok(store::check_no_instances(&*store::open(config).await?.store()).await?);
+    if config.store().is_shared() {
+        return Ok(store::check_no_instances(&*config.store().open().await?.store()).await?);
     }
     ensure!(Connection::open(&config.data_dir).await?.is_none(), "stop the portal before you move it");
     client::check_store_exists(config)

@@ -29,7 +29,7 @@ pub(super) async fn send(
     request: Request,
     on_reply: impl FnMut(Reply) -> Result<()>,
 ) -> Result<Output> {
-    if !store::is_shared(config) {
+    if !config.store().is_shared() {
         if let Some(connection) = Connection::open(&config.data_dir).await? {
             return connection.send(&request, on_reply).await;
         }
@@ -51,7 +51,7 @@ pub(super) async fn send(
 /// Fails if the store does not exist, because opening it would create an empty store.
 pub(super) fn check_store_exists(config: &Config) -> Result<()> {
     ensure!(
-        store::exists(config),
+        config.store().exists(),
         "there is no store in {}; check data_dir and --config, or start the portal first",
         config.data_dir.display()
     );

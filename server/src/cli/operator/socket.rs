@@ -59,7 +59,7 @@ pub(crate) fn listen<F: Future<Output = ()>>(
     mail: Arc<MailHealth>,
     stop: F,
 ) -> impl Future<Output = ()> + use<F> {
-    let socket = (!store::is_shared(config)).then(|| OperatorSocket::open(&config.data_dir));
+    let socket = (!config.store().is_shared()).then(|| OperatorSocket::open(&config.data_dir));
     if let Some(Err(error)) = &socket {
         tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process");
     }

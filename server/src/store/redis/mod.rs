@@ -16,6 +16,7 @@ mod scan;
 mod scripts;
 mod sentinels;
 mod sessions;
+mod settings;
 mod shard;
 mod standalone;
 mod tls;
@@ -44,8 +45,9 @@ use self::pool::RETRY_INTERVAL;
 use self::router::Router;
 use self::scan::RedisScan;
 pub use self::sessions::RedisSessions;
+pub use self::settings::RedisSettings;
+pub use self::tls::without_tls;
 use super::error::{OpenError, Result, report_quarantined_job, store_error};
-use crate::config::RedisSettings;
 
 /// Maximum number of expired jobs removed per lease script call, to avoid blocking Redis for long.
 const MAX_EXPIRED_JOBS_PER_CALL: u32 = 100;

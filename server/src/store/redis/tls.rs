@@ -9,7 +9,13 @@ use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::{ClientConfig, RootCertStore};
 
-use crate::config::{RedisSettings, without_tls};
+use super::settings::RedisSettings;
+
+/// Returns a `rediss` URL with the corresponding `redis` scheme, or `None` if it does not use TLS. fred can parse the
+/// former only if the system has CA certificates.
+pub fn without_tls(url: &str) -> Option<String> {
+    url.strip_prefix("rediss").map(|rest| format!("redis{rest}"))
+}
 
 /// Returns the configuration, or a message that names the setting at fault.
 pub(super) fn client_config(url: &str, settings: &RedisSettings) -> Result<Config, String> {

@@ -4,8 +4,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use postern::config::RedisSettings;
-use postern::store::RedisStore;
+use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, Store, Write, WriteOutcome};
 use postern_core::rules::throttle::{Attempt, Policy};

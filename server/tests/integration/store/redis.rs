@@ -5,8 +5,7 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use postern::config::RedisSettings;
-use postern::store::RedisStore;
+use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Operation, Order, RecordChange, Store, Tally, Window,

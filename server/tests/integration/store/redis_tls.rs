@@ -2,8 +2,7 @@
 
 use std::path::PathBuf;
 
-use postern::config::RedisSettings;
-use postern::store::RedisStore;
+use postern::store::{RedisSettings, RedisStore};
 use postern_core::port::Store as _;
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use tempfile::TempDir;
