@@ -10,7 +10,6 @@ use axum::Router;
 use axum::middleware::map_response;
 use axum::response::Response;
 use futures::FutureExt as _;
-use futures::future::BoxFuture;
 use postern_app::Services;
 use postern_app::admin::status_api::{AdminState, BackupStatus, Operators, Process};
 use postern_app::admin::{Admin, AdminAuthenticator, AdminService};
@@ -22,26 +21,28 @@ use postern_app::radius::REQUESTS_METRIC;
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
+use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus};
+use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus, StoredValue};
 use postern_core::seal::MasterBytes;
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
-use tokio::task::JoinSet;
 use tokio::time::sleep;
-use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
+use tokio_util::sync::CancellationToken;
 
-use crate::backup::{BackupSchedule, newest_backup};
+use crate::backup::{BackupSchedule, BackupSource, VaultReader, newest_backup};
+use crate::cli::OperatorServices;
 use crate::config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::ldap::{LdapReader, ReadLimits};
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error};
-use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
+use crate::mail::{Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
 use crate::middleware::headers;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
+use crate::tasks::Tasks;
 use crate::telemetry::{Logger, metrics};
 use crate::workers::Workers;
 use crate::{applications, audit, directory, logout, radius, upkeep};
@@ -66,42 +67,6 @@ pub struct Platform {
 impl Default for Platform {
     fn default() -> Self {
         Self { clock: Arc::new(SystemClock), entropy: Arc::new(SystemEntropy), logger: None, extra_factors: Vec::new() }
-    }
-}
-
-/// Background tasks, collected by `App::open` and spawned by `App::run`.
-#[derive(Default)]
-struct Tasks {
-    futures: Vec<BoxFuture<'static, ()>>,
-    shutdown: CancellationToken,
-}
-
-impl Tasks {
-    /// Adds a task that is cancelled on shutdown.
-    fn add(&mut self, task: impl Future<Output = ()> + Send + 'static) {
-        self.futures.push(self.shutdown.clone().run_until_cancelled_owned(task).map(drop).boxed());
-    }
-
-    /// Adds a task that receives the shutdown signal, and that shutdown waits for.
-    fn add_graceful<F>(&mut self, task: impl FnOnce(WaitForCancellationFutureOwned) -> F)
-    where
-        F: Future<Output = ()> + Send + 'static,
-    {
-        self.futures.push(task(self.shutdown.clone().cancelled_owned()).boxed());
-    }
-
-    /// Binds and adds an auxiliary listener. Returns its local address.
-    async fn add_listener(
-        &mut self,
-        setting: &str,
-        address: SocketAddr,
-        caps: ConnectionCaps,
-        router: Router,
-    ) -> Result<SocketAddr> {
-        let socket = bind(setting, address).await?;
-        let address = socket.local_addr()?;
-        self.add(Listener::auxiliary(caps).serve(socket, router, self.shutdown.clone()));
-        Ok(address)
     }
 }
 
@@ -142,7 +107,7 @@ impl App {
         let keys = load_or_generate_keys(config, &store, &platform).await?;
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
         services.maintenance.claim_store().await?;
-        applications::report_start(&services).await;
+        applications::report_start(&services.applications, &services.backend.settings).await;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
             store::write_marker(&config.data_dir, services.maintenance.store_identity());
@@ -155,7 +120,7 @@ impl App {
             Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
         }));
         let clock = Arc::clone(&platform.clock);
-        let emails = Arc::clone(&services);
+        let emails = QueuedEmails { emails: services.emails.clone(), users: services.users.clone() };
         let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
         let health = Health {
             store: Arc::new(StoreHealth::new(services.maintenance.clone()).with_shards_of(store.clone())),
@@ -163,7 +128,8 @@ impl App {
             draining: CancellationToken::new(),
         };
         let mut tasks = Tasks::default();
-        tasks.futures.push(queue.clone().run(tasks.shutdown.clone()).boxed());
+        let deliveries = queue.clone().run(tasks.shutdown_token());
+        tasks.add_graceful(|_| deliveries);
         let listener = Listener {
             caps: ConnectionCaps::within_descriptor_limit(config.max_connections),
             limits: config.connections,
@@ -249,22 +215,18 @@ impl App {
 
     async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {
         let Self { services, store, tasks, .. } = self;
-        let backups = BackupSchedule::new(config.backup.clone(), store, Arc::clone(services))?;
+        let backups = BackupSchedule::new(config.backup.clone(), store, backup_source(services))?;
         // Must follow the journal's start, so that the checkpoint is journaled.
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
         tasks.add(backups.run());
-        tasks.add(audit::run(services.audit.clone(), store.clone()));
-        tasks.add(upkeep::run_follow_ups(services.upkeep.clone()));
-        tasks.add(upkeep::record_failures(services.upkeep.clone()));
-        tasks.add(upkeep::maintain_accounts(Arc::clone(services)));
-        tasks.add(applications::follow_changes(services.applications.clone()));
-        tasks.add(applications::store_requests(services.monitor.clone()));
-        tasks.add(logout::deliver(services.oidc.logouts.clone()));
-        tasks.add(logout::sweep(services.oidc.clone()));
+        audit::schedule(tasks, services.audit.clone(), store.clone());
+        upkeep::schedule(tasks, services.upkeep.clone(), services.maintenance.clone());
+        applications::schedule(tasks, services.applications.clone(), services.monitor.clone());
+        logout::schedule(tasks, services.oidc.clone());
         if services.directory.settings().is_some() {
-            tasks.add(directory::run_schedule(services.admin.clone()));
+            directory::schedule(tasks, services.admin.clone());
         }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
@@ -280,7 +242,7 @@ impl App {
                 metrics::set(metrics::STORE_EMPTIED, time.unix_secs());
             }
         });
-        let address = self.tasks.add_listener("metrics.address", address, METRICS_CONNECTIONS, router).await?;
+        let address = add_listener(&mut self.tasks, "metrics.address", address, METRICS_CONNECTIONS, router).await?;
         self.metrics_address = Some(address);
         self.tasks.add(metrics::run_upkeep());
         self.tasks.add(directory::update_metrics(self.services.directory.clone()));
@@ -307,7 +269,7 @@ impl App {
 
     /// Returns the token that stops [`Self::run`].
     pub fn shutdown_token(&self) -> CancellationToken {
-        self.tasks.shutdown.clone()
+        self.tasks.shutdown_token()
     }
 
     /// Serves until shutdown, then waits for requests and emails in flight.
@@ -317,8 +279,8 @@ impl App {
     /// Fails immediately if the store file disappears, the store is marked as moved, or a real portal takes it over from
     /// this demo.
     pub async fn run(self, socket: TcpListener) -> Result<()> {
-        let Tasks { futures, shutdown } = self.tasks;
-        let mut tasks = JoinSet::from_iter(futures);
+        let shutdown = self.shutdown_token();
+        let mut tasks = self.tasks.spawn();
         tokio::select! {
             () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
             () = shutdown.cancelled().then(|()| sleep(SHUTDOWN_GRACE)) => tracing::warn!("stopping with requests in flight"),
@@ -330,6 +292,20 @@ impl App {
         audit::finish(&self.services.audit).await;
         Ok(())
     }
+}
+
+/// Binds an auxiliary listener and adds its task. Returns its local address.
+async fn add_listener(
+    tasks: &mut Tasks,
+    setting: &str,
+    address: SocketAddr,
+    caps: ConnectionCaps,
+    router: Router,
+) -> Result<SocketAddr> {
+    let socket = bind(setting, address).await?;
+    let address = socket.local_addr()?;
+    tasks.add(Listener::auxiliary(caps).serve(socket, router, tasks.shutdown_token()));
+    Ok(address)
 }
 
 async fn set_up_tls(
@@ -344,7 +320,7 @@ async fn set_up_tls(
         let add_headers = map_response(async |response: Response| (headers::common(), response));
         let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
         let caps = ConnectionCaps::within_descriptor_limit(REDIRECT_CONNECTIONS);
-        tasks.add_listener("tls.redirect_address", address, caps, router).await?;
+        add_listener(tasks, "tls.redirect_address", address, caps, router).await?;
     }
     tasks.add(Arc::clone(&resolver).watch());
     let CertificateSource::Acme(settings) = &tls.certificate else { return TlsAcceptor::new(resolver, None).map(Some) };
@@ -435,7 +411,37 @@ pub(crate) async fn open_services_on_store(
     Ok(services)
 }
 
-fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {
+/// Returns the services that the commands of operators use.
+pub(crate) fn operator_services(services: &Services) -> OperatorServices {
+    OperatorServices {
+        backend: services.backend.clone(),
+        admin: services.admin.clone(),
+        audit: services.audit.clone(),
+        clients: services.clients.clone(),
+        directory: services.directory.clone(),
+        maintenance: services.maintenance.clone(),
+        setup: services.setup.clone(),
+        upkeep: services.upkeep.clone(),
+        backup: backup_source(services),
+    }
+}
+
+fn backup_source(services: &Services) -> BackupSource {
+    let vaults = StoredVaults(Vaults::new(services.backend.clone()));
+    BackupSource { maintenance: services.maintenance.clone(), vaults: Arc::new(vaults) }
+}
+
+/// Lets backups read the vaults.
+struct StoredVaults(Vaults);
+
+#[async_trait::async_trait]
+impl VaultReader for StoredVaults {
+    async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
+        self.0.with_pages(values).await
+    }
+}
+
+pub(crate) fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {
     factors::built_in(config.totp_skew.into()).with(platform.extra_factors.iter().cloned())
 }
 

@@ -2,18 +2,26 @@
 
 use std::time::Duration;
 
-use postern_app::Services;
 use postern_app::applications::{Monitor, Registry, Warning};
+use postern_app::settings::Settings;
 use postern_core::metrics::best_effort;
 use tokio::time::sleep;
+
+use crate::tasks::Tasks;
 
 /// How often to look for changes that other processes have made. They must apply within 2 seconds.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// How often the times of the last requests are stored.
 const REQUESTS_INTERVAL: Duration = Duration::from_mins(1);
 
+/// Adds the tasks for applications and groups.
+pub fn schedule(tasks: &mut Tasks, registry: Registry, monitor: Monitor) {
+    tasks.add(follow_changes(registry));
+    tasks.add(store_requests(monitor));
+}
+
 /// Keeps the catalog current, so that no request has to read it from the store.
-pub async fn follow_changes(registry: Registry) {
+async fn follow_changes(registry: Registry) {
     loop {
         sleep(POLL_INTERVAL).await;
         // The health check reports store errors.
@@ -25,7 +33,7 @@ pub async fn follow_changes(registry: Registry) {
 }
 
 /// Lets other instances see when each application last reached this one.
-pub async fn store_requests(monitor: Monitor) {
+async fn store_requests(monitor: Monitor) {
     loop {
         sleep(REQUESTS_INTERVAL).await;
         best_effort("last use", monitor.store_requests().await);
@@ -33,16 +41,16 @@ pub async fn store_requests(monitor: Monitor) {
 }
 
 /// Audits what has changed in the configuration files since the last start, and logs their mistakes.
-pub async fn report_start(services: &Services) {
-    services.applications.audit_declarations().await;
-    log_mistakes(services);
+pub async fn report_start(registry: &Registry, settings: &Settings) {
+    registry.audit_declarations().await;
+    log_mistakes(registry, settings);
 }
 
 /// Logs the settings that keep people out or let strangers in. `postern doctor` lists the other warnings too.
-pub fn log_mistakes(services: &Services) {
-    let catalog = services.applications.last_known();
+pub fn log_mistakes(registry: &Registry, settings: &Settings) {
+    let catalog = registry.last_known();
     for application in catalog.applications() {
-        for warning in catalog.warnings(application, &services.backend.settings) {
+        for warning in catalog.warnings(application, settings) {
             if matches!(
                 warning,
                 Warning::UnknownGroup { .. }

@@ -7,9 +7,10 @@ use postern_core::engine::InternalError;
 use tokio::time::{sleep, timeout};
 
 use crate::store::OpenStore;
+use crate::tasks::Tasks;
 use crate::telemetry::RateLimit;
 
-/// The target of this module's own log lines. Its path is the target of the audit events.
+/// The target of this module's own log lines, which are not audit events.
 const TARGET: &str = "postern::upkeep";
 
 /// How often to look for the events of commands and of instances that have died.
@@ -25,9 +26,11 @@ const WARNING_INTERVAL: Duration = Duration::from_hours(1);
 /// The limit for the last step, so that a store outage cannot delay shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Runs for the life of a serving process. It only reads while there is nothing to do.
-pub async fn run(audit: AuditLog, store: OpenStore) {
-    tokio::join!(chain_events(&audit), limit_size(&audit, &store));
+/// Adds the task of the audit log. It only reads while there is nothing to do.
+pub fn schedule(tasks: &mut Tasks, audit: AuditLog, store: OpenStore) {
+    tasks.add(async move {
+        tokio::join!(chain_events(&audit), limit_size(&audit, &store));
+    });
 }
 
 /// Chains and logs the last events of a process that is about to exit. The next one finds what remains.

@@ -7,13 +7,19 @@ use postern_app::directory::{DirectoryStatus, DirectorySync, Health};
 use postern_core::model::Timestamp;
 use tokio::time::sleep;
 
+use crate::tasks::Tasks;
 use crate::telemetry::{RateLimit, metrics};
 
 /// How often to look whether a run is due, and at the result of runs in other processes.
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
+/// Adds the task that starts directory runs.
+pub fn schedule(tasks: &mut Tasks, admin: AdminService) {
+    tasks.add(run_schedule(admin));
+}
+
 /// Starts a run whenever one is due. All instances try, and the store admits one.
-pub async fn run_schedule(admin: AdminService) {
+async fn run_schedule(admin: AdminService) {
     let log_limit = RateLimit::default();
     loop {
         log_limit.warn_on_error("a directory run could not be recorded", admin.run_directory_if_due().await);

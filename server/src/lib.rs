@@ -41,11 +41,16 @@ mod logout;
 pub mod mail;
 pub mod middleware;
 pub mod platform;
+mod portal;
 pub mod process;
 mod radius;
 pub mod router;
+mod serve;
 pub mod store;
+mod tasks;
 pub mod telemetry;
 mod tls_error;
 mod upkeep;
 pub mod workers;
+
+pub use portal::Postern;

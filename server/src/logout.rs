@@ -14,6 +14,8 @@ use reqwest::redirect::Policy;
 use tokio::sync::{OnceCell, OwnedSemaphorePermit, Semaphore};
 use tokio::time::{sleep, timeout};
 
+use crate::tasks::Tasks;
+
 /// How often the queue is checked for retries, and for logouts that other processes have queued.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 const SWEEP_INTERVAL: Duration = Duration::from_hours(1);
@@ -24,8 +26,14 @@ const MAX_REQUESTS_PER_APPLICATION: usize = 4;
 /// How long the queue waits for an application that has no free slot, before it counts as stalled.
 const SLOT_TIMEOUT: Duration = Duration::from_millis(500);
 
+/// Adds the tasks that end invalid grants and deliver logouts.
+pub fn schedule(tasks: &mut Tasks, provider: Provider) {
+    tasks.add(deliver(provider.logouts.clone()));
+    tasks.add(sweep(provider));
+}
+
 /// Sends queued logouts until it is cancelled. One that is interrupted is sent again when its lease ends.
-pub async fn deliver(queue: LogoutQueue) {
+async fn deliver(queue: LogoutQueue) {
     // Built on first use, because loading the system's certificates takes time and memory.
     let client = &OnceCell::new();
     let queue = &queue;
@@ -89,7 +97,7 @@ fn is_permanent(status: StatusCode) -> bool {
 }
 
 /// Ends the grants that a restore or a change to an application has invalidated, at startup and then hourly.
-pub async fn sweep(provider: Provider) {
+async fn sweep(provider: Provider) {
     loop {
         best_effort("grant sweep", provider.end_invalid_grants().await);
         sleep(SWEEP_INTERVAL).await;

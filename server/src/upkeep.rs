@@ -1,13 +1,13 @@
 //! Background tasks for accounts.
 
-use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::Services;
+use postern_app::maintenance::Maintenance;
 use postern_app::upkeep::Upkeep;
 use postern_core::metrics::best_effort;
 use tokio::time::{sleep, timeout};
 
+use crate::tasks::Tasks;
 use crate::telemetry::RateLimit;
 
 /// How often to look for follow-ups that other processes have queued.
@@ -19,8 +19,15 @@ const UNUSED_INTERVAL: Duration = Duration::from_hours(1);
 /// The limit for the last round, so that a store outage cannot delay an exit.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
 
+/// Adds the tasks for accounts.
+pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
+    tasks.add(run_follow_ups(upkeep.clone()));
+    tasks.add(record_failures(upkeep.clone()));
+    tasks.add(maintain_accounts(upkeep, maintenance));
+}
+
 /// Runs follow-ups: those of this process at once, and others within seconds.
-pub async fn run_follow_ups(upkeep: Upkeep) {
+async fn run_follow_ups(upkeep: Upkeep) {
     let log_limit = RateLimit::default();
     loop {
         log_limit.warn_on_error("follow-ups could not be run and will be repeated", upkeep.run_follow_ups().await);
@@ -29,7 +36,7 @@ pub async fn run_follow_ups(upkeep: Upkeep) {
 }
 
 /// Writes summarised failures to the audit log.
-pub async fn record_failures(upkeep: Upkeep) {
+async fn record_failures(upkeep: Upkeep) {
     loop {
         sleep(FAILURES_INTERVAL).await;
         best_effort("audit event", upkeep.record_failures().await);
@@ -37,10 +44,10 @@ pub async fn record_failures(upkeep: Upkeep) {
 }
 
 /// Completes an interrupted restore and deletes unused accounts, at startup and then hourly.
-pub async fn maintain_accounts(services: Arc<Services>) {
+async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
     loop {
-        best_effort("rebuild", services.maintenance.rebuild_if_needed().await);
-        best_effort("deletion of unused accounts", services.upkeep.delete_unused_accounts().await);
+        best_effort("rebuild", maintenance.rebuild_if_needed().await);
+        best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await);
         sleep(UNUSED_INTERVAL).await;
     }
 }

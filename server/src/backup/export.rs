@@ -1,23 +1,41 @@
 //! Streams an online backup.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
+use async_trait::async_trait;
 use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
-use postern_app::Services;
-use postern_app::maintenance::{BackupSealer, Restorer};
-use postern_app::vault::Vaults;
-use postern_core::engine::Result;
+use postern_app::maintenance::{BackupSealer, Maintenance, Restorer};
+use postern_core::engine::{InternalError, Result};
 use postern_core::port::{Clock as _, StoredValue};
 
 use super::files::BackupFile;
 use super::format::{Encoder, Header};
 use crate::platform::SystemClock;
 
+/// What a backup is read from.
+#[derive(Clone)]
+pub struct BackupSource {
+    pub maintenance: Maintenance,
+    pub vaults: Arc<dyn VaultReader>,
+}
+
+/// Reads vaults, each of which consists of several records.
+#[async_trait]
+pub trait VaultReader: Send + Sync {
+    /// Replaces the parts of vaults among scanned values with a consistent copy of each vault.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError>;
+}
+
 /// A backup in progress.
 pub(crate) struct Export {
     pages: BoxStream<'static, Result<Vec<StoredValue>>>,
     /// Set if the scan is not a snapshot, in which case each vault is re-read with its chunks for consistency.
-    vaults: Option<Vaults>,
+    vaults: Option<Arc<dyn VaultReader>>,
     sealer: BackupSealer,
     header: Option<Vec<u8>>,
     encoder: Option<Encoder>,
@@ -32,20 +50,20 @@ pub(crate) struct Contents {
 }
 
 impl Export {
-    pub async fn begin(services: &Services, is_move: bool) -> Result<Self> {
+    pub async fn begin(source: &BackupSource, is_move: bool) -> Result<Self> {
         let now = SystemClock.now();
-        let sealer = services.maintenance.backup_sealer();
-        let (position, pages) = services.maintenance.backup().await?;
+        let sealer = source.maintenance.backup_sealer();
+        let (position, pages) = source.maintenance.backup().await?;
         let (encoder, header) = Encoder::begin(&Header {
             version: env!("CARGO_PKG_VERSION").to_owned(),
             store_version: Restorer::STORE_VERSION,
             created: now.rfc3339(),
             created_at: now,
-            identity: services.maintenance.store_identity().to_owned(),
+            identity: source.maintenance.store_identity().to_owned(),
             position,
             is_move,
         });
-        let vaults = position.is_none().then(|| Vaults::new(services.backend.clone()));
+        let vaults = position.is_none().then(|| Arc::clone(&source.vaults));
         let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
         let contents = Contents { values: 0, by_master_key };
         Ok(Self { pages: pages.boxed(), vaults, sealer, header: Some(header), encoder: Some(encoder), contents })
@@ -73,8 +91,12 @@ impl Export {
 }
 
 /// Writes a backup to `file`. The caller must then call [`BackupFile::finish`].
-pub(crate) async fn write_file(services: &Services, file: &mut BackupFile, is_move: bool) -> std::io::Result<Contents> {
-    let mut export = Export::begin(services, is_move).await.map_err(std::io::Error::other)?;
+pub(crate) async fn write_file(
+    source: &BackupSource,
+    file: &mut BackupFile,
+    is_move: bool,
+) -> std::io::Result<Contents> {
+    let mut export = Export::begin(source, is_move).await.map_err(std::io::Error::other)?;
     while let Some(chunk) = export.next_chunk().await.map_err(std::io::Error::other)? {
         file.append(&chunk)?;
     }

@@ -10,7 +10,7 @@ mod journal;
 mod replay;
 mod schedule;
 
-pub(crate) use export::{Export, write_file};
+pub(crate) use export::{BackupSource, Contents, Export, VaultReader, write_file};
 pub(crate) use files::{BackupFile, list_backups, newest_backup, parent_dir};
 pub(crate) use format::{Decoder, Encoder, Header, read_header};
 pub(crate) use replay::Replay;

@@ -2,14 +2,13 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::Services;
 use postern_core::port::Clock as _;
 use url::Url;
 
 use super::bucket::Bucket;
+use super::export::BackupSource;
 use super::files::{BackupFile, create_private_dir, newest_backup, prune};
 use super::format::read_header;
 use super::journal::{Journal, JournalCoverage};
@@ -24,21 +23,21 @@ const POLL_INTERVAL: Duration = Duration::from_mins(10);
 /// Runs scheduled backups, if enabled.
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
-    services: Arc<Services>,
+    source: BackupSource,
     /// The range of journaled commits; `None` with Redis, which has no journal.
     coverage: Option<JournalCoverage>,
 }
 
 impl BackupSchedule {
     /// Creates the scheduler and, if backups are enabled, starts the journal.
-    pub fn new(settings: Option<BackupSettings>, store: &OpenStore, services: Arc<Services>) -> io::Result<Self> {
+    pub fn new(settings: Option<BackupSettings>, store: &OpenStore, source: BackupSource) -> io::Result<Self> {
         let coverage = settings.as_ref().zip(store.last_commit()).map(|(settings, last)| {
-            let (journal, coverage) = Journal::start(&settings.dir, services.maintenance.backup_sealer(), last)?;
+            let (journal, coverage) = Journal::start(&settings.dir, source.maintenance.backup_sealer(), last)?;
             store.record_changes(Box::new(journal));
             Ok::<_, io::Error>(coverage)
         });
         let coverage = coverage.transpose()?;
-        Ok(Self { settings, services, coverage })
+        Ok(Self { settings, source, coverage })
     }
 
     /// Runs the backup loop until cancelled.
@@ -85,7 +84,7 @@ impl BackupSchedule {
         let Some((newest, age)) = newest_backup(&settings.dir) else { return Ok(Duration::ZERO) };
         metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
         let header = read_header(&newest).ok();
-        if header.as_ref().is_some_and(|header| header.identity != self.services.maintenance.store_identity()) {
+        if header.as_ref().is_some_and(|header| header.identity != self.source.maintenance.store_identity()) {
             let message = "contains backups of another portal; use a separate directory for each portal, or move them";
             return Err(io::Error::other(format!("{} {message}", settings.dir.display())));
         }
@@ -98,7 +97,7 @@ impl BackupSchedule {
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
         let mut file = BackupFile::create(&settings.dir, SystemClock.now())?;
-        let contents = super::export::write_file(&self.services, &mut file, false).await?;
+        let contents = super::export::write_file(&self.source, &mut file, false).await?;
         let path = file.finish()?;
         metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
         for (id, count) in contents.by_master_key {

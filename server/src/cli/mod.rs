@@ -8,11 +8,12 @@ mod init;
 mod operator;
 mod output;
 mod password;
+mod portal;
 mod progress;
 mod quorum;
 mod restore;
-mod serve;
 mod service;
+mod startup;
 mod upgrade;
 
 use std::ffi::OsString;
@@ -35,12 +36,16 @@ use crate::{mail, process};
 use dev_cert::DevCertArgs;
 use doctor::DoctorArgs;
 use init::InitArgs;
+pub use operator::listen_for_commands;
 use operator::{
     AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, DirectoryArgs, GateArgs, GroupsArgs, InvitationsArgs, Request,
     TokensArgs,
 };
+pub use portal::{OperatorServices, Portal};
 use quorum::QuorumArgs;
 use restore::RestoreArgs;
+pub use service::operator_program;
+pub use startup::{describe_store, startup_summary};
 
 #[derive(Parser)]
 #[command(
@@ -188,19 +193,19 @@ pub struct Invocation {
 }
 
 /// Parses the process arguments and runs the selected command.
-pub fn main() -> ExitCode {
+pub fn main(portal: &dyn Portal) -> ExitCode {
     // Do this first, because any command may hold secrets in memory.
     if let Err(error) = process::disable_core_dumps() {
         eprintln!("postern: warning: cannot disable core dumps: {error}");
     }
-    if let Err(error) = run(parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
+    if let Err(error) = run(portal, parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
         eprintln!("postern: {}", format_error_chain(&*error));
         return ExitCode::FAILURE;
     }
     ExitCode::SUCCESS
 }
 
-fn run(Invocation { command, sources }: Invocation) -> Result<()> {
+fn run(portal: &dyn Portal, Invocation { command, sources }: Invocation) -> Result<()> {
     // These commands work without a valid configuration.
     match command {
         Command::Quorum(args) => quorum::run(&args, &sources)?,
@@ -240,36 +245,46 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             }
             platform::prepare_tls();
             any_spawner::Executor::init_tokio()?;
-            tokio::runtime::Runtime::new()?.block_on(run_with_config(command, &config, sources, logger))?;
+            tokio::runtime::Runtime::new()?.block_on(run_with_config(portal, command, &config, sources, logger))?;
         }
     }
     Ok(())
 }
 
-async fn run_with_config(command: Command, config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
+async fn run_with_config(
+    portal: &dyn Portal,
+    command: Command,
+    config: &Config,
+    sources: ConfigSources,
+    logger: Logger,
+) -> Result<()> {
     match command {
-        Command::Serve => serve::run(config, sources, logger).await,
+        Command::Serve => portal.serve(config, sources, logger).await,
         Command::CheckConfig { connect } => check::run(config, connect).await,
-        Command::Doctor(args) => doctor::run(config, args).await,
+        Command::Doctor(args) => doctor::run(portal, config, args).await,
         Command::SendTestEmail { to, language } => {
             mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;
             outln!("The mail server accepted an email to {to}.");
             Ok(())
         }
-        Command::SetupLink { json } => operator::run(config, Request::SetupLink, json).await,
-        Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
-        Command::Invitations(args) => operator::run(config, Request::Invitations(args.command), args.json).await,
-        Command::Tokens(args) => operator::run(config, Request::Tokens(args.command), args.json).await,
-        Command::Groups(args) => operator::run(config, Request::Groups(args.command), args.json).await,
-        Command::Directory(args) => operator::directory::run(config, args.command, args.json).await,
-        Command::Apps(args) => operator::run(config, Request::Apps(args.command), args.json).await,
-        Command::Audit(args) => operator::run(config, Request::Audit(args.command), args.json).await,
-        Command::Gate(args) => operator::run(config, Request::Gate(args.command), args.json).await,
-        Command::Clients(args) => operator::clients(config, args).await,
-        Command::Backup { target, moves } => operator::backup(config, &target, moves).await,
-        Command::Restore(args) => restore::restore(config, args).await,
+        Command::SetupLink { json } => operator::run(portal, config, Request::SetupLink, json).await,
+        Command::Accounts(args) => operator::run(portal, config, Request::Accounts(args.command), args.json).await,
+        Command::Invitations(args) => {
+            operator::run(portal, config, Request::Invitations(args.command), args.json).await
+        }
+        Command::Tokens(args) => operator::run(portal, config, Request::Tokens(args.command), args.json).await,
+        Command::Groups(args) => operator::run(portal, config, Request::Groups(args.command), args.json).await,
+        Command::Directory(args) => operator::directory::run(portal, config, args.command, args.json).await,
+        Command::Apps(args) => operator::run(portal, config, Request::Apps(args.command), args.json).await,
+        Command::Audit(args) => operator::run(portal, config, Request::Audit(args.command), args.json).await,
+        Command::Gate(args) => operator::run(portal, config, Request::Gate(args.command), args.json).await,
+        Command::Clients(args) => operator::clients(portal, config, args).await,
+        Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
+        Command::Restore(args) => restore::restore(portal, config, args).await,
         Command::Upgrade { json } => upgrade::run(config, json).await,
-        Command::RotateKeys { drop_old, json } => operator::run(config, Request::RotateKeys { drop_old }, json).await,
+        Command::RotateKeys { drop_old, json } => {
+            operator::run(portal, config, Request::RotateKeys { drop_old }, json).await
+        }
         Command::Health => health::run(config).await,
         Command::Init(_)
         | Command::Quorum(_)

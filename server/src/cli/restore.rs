@@ -7,18 +7,17 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::Args;
 use postern_app::audit::Action;
-use postern_app::factors;
 use postern_app::maintenance::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
-use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
-use postern_core::port::{Store, StoredValue};
+use postern_core::port::{Clock as _, Store, StoredValue};
 use postern_core::seal::MasterBytes;
 
 use super::progress;
-use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::cli::output::outln;
+use crate::cli::portal::Portal;
 use crate::config::Config;
+use crate::platform::SystemClock;
 use crate::process;
 use crate::store::{self, EmbeddedStore, OpenStore};
 
@@ -57,19 +56,16 @@ pub struct RestoreArgs {
 /// # Errors
 ///
 /// Fails if the backup is invalid, a portal is running, or data would be lost without the flag that allows it.
-pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
-    let platform = Platform::default();
-    let now = platform.clock.now();
+pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) -> Result<()> {
+    let now = SystemClock.now();
     let Some(path) = &args.file else {
         undo_move(&*config.store().open().await?.store(), now).await?;
         outln!("The store can be opened again. Delete the backup that was made with --move.");
         return Ok(());
     };
     let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
-    let methods = factors::built_in(config.totp_skew.into()).methods();
-    let restorer = Restorer::new(&master_keys, platform.entropy, &methods, Vaults::page_keys, now)
-        .ok_or_else(|| config.missing_master_key_error())?;
-    let command = Restore { config, args: &args, master_keys, restorer, now };
+    let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
+    let command = Restore { portal, config, args: &args, master_keys, restorer, now };
     let mut snapshot = command.read(path, args.at)?;
     let vaults_as_of = snapshot.as_of;
     if args.at.is_some() && !args.discard_newer {
@@ -98,6 +94,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
 }
 
 struct Restore<'a> {
+    portal: &'a dyn Portal,
     config: &'a Config,
     args: &'a RestoreArgs,
     master_keys: Vec<MasterBytes>,
@@ -281,16 +278,16 @@ impl Restore<'_> {
         let report = plan.write(&*target.store(), on_progress).await?;
         drop(bar);
         let _spinner = progress::spinner("Updating indexes");
-        let portal = app::open_services_on_store(&self.staging_config(), target, &self.master_keys).await?;
+        let services = self.portal.open_on_store(&self.staging_config(), target, &self.master_keys).await?;
         let source = match (report.is_move, report.used_newer_store) {
             (true, _) => "migration",
             (false, true) => "backup and newer store",
             (false, false) => "backup",
         };
-        let event = portal.admin.for_command(&process::current_operator()).event(Action::StoreRestored);
-        portal.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
-        portal.maintenance.complete_restore(&report, as_of).await?;
-        Ok((report, portal.maintenance.store_identity().to_owned()))
+        let event = services.admin.for_command(&process::current_operator()).event(Action::StoreRestored);
+        services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
+        services.maintenance.complete_restore(&report, as_of).await?;
+        Ok((report, services.maintenance.store_identity().to_owned()))
     }
 }
 

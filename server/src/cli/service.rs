@@ -10,7 +10,7 @@ pub(super) fn is_installed() -> bool {
 }
 
 /// Returns what the operator types before a command such as `setup-link`.
-pub(super) fn operator_program() -> &'static str {
+pub fn operator_program() -> &'static str {
     if is_installed() { "sudo postern-admin" } else { "postern" }
 }
 

@@ -11,7 +11,7 @@ mod tls;
 mod transport;
 
 pub use health::{MailHealth, MailState};
-pub use queue::{EmailSource, OpenEmailError, Queue, QueueOptions};
+pub use queue::{EmailSource, OpenEmailError, Queue, QueueOptions, QueuedEmails};
 pub use smtp::{Smtp, probe, send_test_email};
 pub(crate) use transport::ReloadableTransport;
 pub use transport::{Outbox, Transport};

@@ -13,7 +13,8 @@ use std::time::Duration;
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use metrics::{Counter, counter};
-use postern_app::Services;
+use postern_app::email::EmailQueue;
+use postern_app::users::Users;
 use postern_core::engine::InternalError;
 use postern_core::metrics::best_effort;
 use postern_core::model::{Email, Timestamp};
@@ -65,8 +66,14 @@ impl From<InternalError> for OpenEmailError {
     }
 }
 
+/// The emails that the use cases have queued.
+pub struct QueuedEmails {
+    pub emails: EmailQueue,
+    pub users: Users,
+}
+
 #[async_trait]
-impl EmailSource for Arc<Services> {
+impl EmailSource for QueuedEmails {
     async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
         let email = self.emails.open_job(job).await?;
         if email.is_some()

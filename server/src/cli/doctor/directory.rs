@@ -6,20 +6,21 @@ use postern_core::port::Clock as _;
 use super::Finding;
 use super::Severity::{Advice, Good, Problem};
 use crate::cli::operator::directory::{DirectorySummary, health_text, read_problem, read_summary};
+use crate::cli::portal::Portal;
 use crate::cli::{operator, service};
 use crate::config::{Config, LdapSettings};
 use crate::ldap::{LdapReader, ReadLimits};
 use crate::platform::SystemClock;
 
 /// Returns nothing if the portal has no directory, and no account is linked to one.
-pub(super) async fn check(config: &Config) -> Vec<(&'static str, Finding)> {
+pub(super) async fn check(portal: &dyn Portal, config: &Config) -> Vec<(&'static str, Finding)> {
     let mut findings = Vec::new();
     if let Some(ldap) = &config.ldap {
         findings.push(("directory", check_read(ldap).await));
         findings.extend(check_plaintext(ldap).map(|finding| ("ldap.allow_plaintext", finding)));
     }
     // The store check reports a store that cannot be read.
-    if let Ok(summary) = operator::directory_summary(config).await {
+    if let Ok(summary) = operator::directory_summary(portal, config).await {
         findings.extend(check_runs(&summary, config.ldap.is_some()).map(|finding| ("directory runs", finding)));
     }
     findings

@@ -4,6 +4,7 @@ mod directory;
 
 use std::time::Duration;
 
+use Severity::{Advice, Good, Problem};
 use anyhow::{Result, ensure};
 use clap::Args;
 use data_encoding::BASE64URL_NOPAD;
@@ -23,14 +24,13 @@ use serde_json::{Value, json};
 
 use super::{check, health, operator};
 use crate::cli::output::outln;
+use crate::cli::portal::Portal;
 use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION};
 use crate::listener::{Certificate, parse_hop};
 use crate::middleware::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::telemetry::format_error_chain;
 use crate::{backup, store};
-
-use Severity::{Advice, Good, Problem};
 
 const MAX_CLOCK_SKEW_SECONDS: f64 = 2.0;
 /// A certificate that expires sooner than this is reported as a problem.
@@ -64,8 +64,8 @@ enum Severity {
 type Finding = (Severity, String);
 
 /// Prints the findings, and fails if there is a problem.
-pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
-    let findings = diagnose(config, &args).await;
+pub(super) async fn run(portal: &dyn Portal, config: &Config, args: DoctorArgs) -> Result<()> {
+    let findings = diagnose(portal, config, &args).await;
     if args.json {
         let objects = findings
             .iter()
@@ -86,7 +86,7 @@ pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
 }
 
 /// Runs all checks and returns `(check name, finding)` pairs.
-async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Finding)> {
+async fn diagnose(portal: &dyn Portal, config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Finding)> {
     let problem = |error: anyhow::Error| (Problem, format_error_chain(&*error));
     let mut findings = vec![
         ("store", check::probe_store(config).await.map_or_else(problem, |text| (Good, text))),
@@ -102,9 +102,9 @@ async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Find
     findings.push(("public_origin", check_origin(&config.public_origin)));
     findings.push(("master_key", check_master_keys(&config.master_keys)));
     findings.push(("strangers", check_public_access(config)));
-    findings.extend(check_applications(config).await);
-    findings.extend(directory::check(config).await);
-    findings.extend(check_audit_log(config).await.map(|finding| ("audit log", finding)));
+    findings.extend(check_applications(portal, config).await);
+    findings.extend(directory::check(portal, config).await);
+    findings.extend(check_audit_log(portal, config).await.map(|finding| ("audit log", finding)));
     findings.push(("backup", check_backups(config)));
     findings.extend(check_version().map(|finding| ("version", finding)));
     if let Some(files) = config.certificate_files() {
@@ -154,9 +154,9 @@ fn check_public_access(config: &Config) -> Finding {
 }
 
 /// Returns a finding for each warning, with the applications that it concerns.
-async fn check_applications(config: &Config) -> Vec<(&'static str, Finding)> {
+async fn check_applications(portal: &dyn Portal, config: &Config) -> Vec<(&'static str, Finding)> {
     let declared = Catalog::of_declarations(config.declarations(), &config.settings, SystemClock.now());
-    let applications: Vec<_> = match operator::applications(config).await {
+    let applications: Vec<_> = match operator::applications(portal, config).await {
         Ok(applications) => applications.into_iter().map(|it| (it.name.clone(), warnings(it, &declared))).collect(),
         // A store that is empty or unavailable has nothing to add, and the store check reports it.
         Err(_) => {
@@ -198,8 +198,8 @@ fn warnings(application: ApplicationView, declared: &Catalog) -> Vec<Warning> {
 }
 
 /// Warns before audit events are dropped. Returns `None` if the store cannot be read, which the store check reports.
-async fn check_audit_log(config: &Config) -> Option<Finding> {
-    let usage = operator::audit_usage(config).await.ok()?;
+async fn check_audit_log(portal: &dyn Portal, config: &Config) -> Option<Finding> {
+    let usage = operator::audit_usage(portal, config).await.ok()?;
     let memory =
         if config.store().is_shared() { config.store().open().await.ok()?.identity_memory().await.ok()? } else { None };
     let size = format!("takes {} of {} bytes (audit.max_bytes)", usage.bytes, usage.max_bytes);

@@ -12,21 +12,22 @@ use super::client::{self, Connection};
 use super::protocol::{Reply, Request};
 use crate::backup::{BackupFile, write_file};
 use crate::cli::output::outln;
+use crate::cli::portal::Portal;
 use crate::cli::progress;
 use crate::config::Config;
 use crate::platform::SystemClock;
-use crate::{app, process, store};
+use crate::{process, store};
 
 /// Writes a backup to a new file. With `is_move`, also marks the store as moved, which prevents further use.
 ///
 /// # Errors
 ///
 /// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move.
-pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()> {
+pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move: bool) -> Result<()> {
     let mut file = BackupFile::create(target, SystemClock.now())?;
     let spinner = progress::spinner("Backing up");
     let values = if is_move {
-        write_and_mark_moved(config, &mut file).await?
+        write_and_mark_moved(portal, config, &mut file).await?
     } else {
         let append = |reply| match reply {
             Reply::Chunk(chunk) => {
@@ -37,7 +38,7 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
             }
             _ => Ok(()),
         };
-        serde_json::from_value(client::send(config, Request::Backup, append).await?.json)?
+        serde_json::from_value(client::send(portal, config, Request::Backup, append).await?.json)?
     };
     // The server could not upload a root-owned file to the bucket.
     if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
@@ -54,10 +55,10 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
 
 /// Writes the backup, marks the store as moved and returns the value count. The caller finalises the file afterwards,
 /// so a `--move` backup never coexists with a writable source store.
-async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<usize> {
+async fn write_and_mark_moved(portal: &dyn Portal, config: &Config, file: &mut BackupFile) -> Result<usize> {
     check_stopped(config).await?;
-    let services = app::open_for_command(config).await?;
-    let contents = write_file(&services, file, true).await?;
+    let services = portal.open(config).await?;
+    let contents = write_file(&services.backup, file, true).await?;
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
     services.maintenance.mark_moved().await?;

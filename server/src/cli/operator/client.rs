@@ -17,14 +17,16 @@ use super::execute::execute;
 use super::protocol::{Caller, Failure, Output, Reply, Request};
 use super::socket::{check_dir_permissions, socket_path};
 use super::text::json_line;
+use crate::cli::portal::Portal;
 use crate::config::Config;
-use crate::{app, process, store};
+use crate::{process, store};
 
 /// Timeout per reply. Generous, because some requests scan the entire store.
 const REPLY_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// Runs a request. `on_reply` gets all replies but the last.
 pub(super) async fn send(
+    portal: &dyn Portal,
     config: &Config,
     request: Request,
     on_reply: impl FnMut(Reply) -> Result<()>,
@@ -41,7 +43,7 @@ pub(super) async fn send(
             eprintln!("postern: the portal is not running; start it before you open the link");
         }
     }
-    let services = app::open_for_command(config).await?;
+    let services = portal.open(config).await?;
     let user = process::current_operator();
     let (sender, mut replies) = mpsc::channel(1);
     let replies = stream::poll_fn(move |context| replies.poll_recv(context));

@@ -35,10 +35,11 @@ use self::protocol::{
     AccountsCommand, AuditCommand, ClientsCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
     InvitationsCommand, Output, Reply, TokensCommand,
 };
-pub(super) use self::socket::listen;
+pub use self::socket::listen_for_commands;
 use self::transfer::{ClientCredentials, ImportArgs};
 use super::{examples, progress};
 use crate::cli::output::outln;
+use crate::cli::portal::Portal;
 use crate::config::Config;
 
 pub type AccountsArgs = OperatorArgs<AccountsCommand>;
@@ -78,28 +79,30 @@ pub enum ClientsSubcommand {
 /// # Errors
 ///
 /// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
-pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
+pub async fn clients(portal: &dyn Portal, config: &Config, args: ClientsArgs) -> Result<()> {
     match args.command {
-        ClientsSubcommand::Request(command) => run(config, Request::Clients(command), args.json).await,
-        ClientsSubcommand::Import(files) => transfer::import(config, files).await.map(|report| report.print(args.json)),
-        ClientsSubcommand::Export(credentials) => transfer::export(config, credentials).await,
+        ClientsSubcommand::Request(command) => run(portal, config, Request::Clients(command), args.json).await,
+        ClientsSubcommand::Import(files) => {
+            transfer::import(portal, config, files).await.map(|report| report.print(args.json))
+        }
+        ClientsSubcommand::Export(credentials) => transfer::export(portal, config, credentials).await,
     }
 }
 
 /// Returns all applications.
-pub(super) async fn applications(config: &Config) -> Result<Vec<ApplicationView>> {
-    let output = client::send(config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
+pub(super) async fn applications(portal: &dyn Portal, config: &Config) -> Result<Vec<ApplicationView>> {
+    let output = client::send(portal, config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
     Ok(serde_json::from_value(output.json)?)
 }
 
 /// Returns the size of the audit log.
-pub(super) async fn audit_usage(config: &Config) -> Result<Usage> {
-    Ok(serde_json::from_value(client::send(config, Request::AuditUsage, |_| Ok(())).await?.json)?)
+pub(super) async fn audit_usage(portal: &dyn Portal, config: &Config) -> Result<Usage> {
+    Ok(serde_json::from_value(client::send(portal, config, Request::AuditUsage, |_| Ok(())).await?.json)?)
 }
 
 /// Returns the state of the directory runs, and how many accounts are linked.
-pub(super) async fn directory_summary(config: &Config) -> Result<DirectorySummary> {
-    Ok(serde_json::from_value(client::send(config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
+pub(super) async fn directory_summary(portal: &dyn Portal, config: &Config) -> Result<DirectorySummary> {
+    Ok(serde_json::from_value(client::send(portal, config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
 }
 
 /// Runs a request and prints its result.
@@ -107,7 +110,7 @@ pub(super) async fn directory_summary(config: &Config) -> Result<DirectorySummar
 /// # Errors
 ///
 /// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
-pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
+pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json: bool) -> Result<()> {
     confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
     let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
     let mut accounts = Vec::new();
@@ -124,7 +127,7 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
         }
         Ok(())
     };
-    let result = client::send(config, request, on_reply).await;
+    let result = client::send(portal, config, request, on_reply).await;
     drop(spinner);
     match result {
         Ok(_) if is_list => Output::new(accounts.as_slice(), text::accounts).print(as_json),

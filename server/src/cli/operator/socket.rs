@@ -9,17 +9,19 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::Services;
+use futures::future::BoxFuture;
 use postern_core::model::Secret;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
+use tokio_util::sync::WaitForCancellationFutureOwned;
 
 use super::execute::execute;
 use super::protocol::{Caller, Failure, Reply};
 use super::text::json_line;
+use crate::cli::portal::OperatorServices;
 use crate::config::Config;
 use crate::mail::MailHealth;
 use crate::{process, store};
@@ -53,21 +55,22 @@ pub fn check_dir_permissions(dir: &Path) -> io::Result<()> {
 }
 
 /// Binds the operator socket (embedded store only) and returns a future that serves it until `stop` resolves.
-pub(crate) fn listen<F: Future<Output = ()>>(
+pub fn listen_for_commands(
     config: &Config,
-    services: Arc<Services>,
+    services: OperatorServices,
     mail: Arc<MailHealth>,
-    stop: F,
-) -> impl Future<Output = ()> + use<F> {
+    stop: WaitForCancellationFutureOwned,
+) -> BoxFuture<'static, ()> {
     let socket = (!config.store().is_shared()).then(|| OperatorSocket::open(&config.data_dir));
     if let Some(Err(error)) = &socket {
         tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process");
     }
-    async move {
+
+    Box::pin(async move {
         if let Some(Ok(socket)) = socket {
-            socket.serve(services, mail, stop).await;
+            socket.serve(Arc::new(services), mail, stop).await;
         }
-    }
+    })
 }
 
 /// The listening socket. Dropping it removes its file.
@@ -97,7 +100,7 @@ impl OperatorSocket {
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    async fn serve(self, services: Arc<Services>, mail: Arc<MailHealth>, stop: impl Future<Output = ()>) {
+    async fn serve(self, services: Arc<OperatorServices>, mail: Arc<MailHealth>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
         let mut commands = JoinSet::new();
         loop {
@@ -147,7 +150,7 @@ async fn read_line(stream: &mut BufReader<UnixStream>) -> Option<Secret<String>>
     matches!(read, Ok(Ok(1..))).then_some(line)
 }
 
-async fn handle_connection(stream: UnixStream, services: Arc<Services>, mail: Arc<MailHealth>) {
+async fn handle_connection(stream: UnixStream, services: Arc<OperatorServices>, mail: Arc<MailHealth>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
     let Some(mut line) = read_line(&mut stream).await else { return };

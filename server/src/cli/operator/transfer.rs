@@ -18,6 +18,7 @@ use super::client::send;
 use super::protocol::{Failure, Output, Reply, Request};
 use super::serverless_mfa::{Record, ServerlessMfa, text};
 use super::text::{json_line, sanitize};
+use crate::cli::portal::Portal;
 use crate::cli::progress;
 use crate::config::Config;
 
@@ -63,17 +64,19 @@ pub struct ImportArgs {
 }
 
 /// Prints an API client and its users as JSON Lines. The output is incomplete if the command fails.
-pub(super) async fn export(config: &Config, credentials: ClientCredentials) -> Result<()> {
+pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: ClientCredentials) -> Result<()> {
     let print = |reply| match reply {
         Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
         _ => Ok(()),
     };
-    send(config, Request::Export { secret: credentials.read_secret()?, key: credentials.api_key }, print).await?;
+    send(portal, config, Request::Export { secret: credentials.read_secret()?, key: credentials.api_key }, print)
+        .await?;
     Ok(io::stdout().flush()?)
 }
 
 /// Imports users in batches. Existing users are not changed, so an interrupted import can be repeated.
 pub(super) async fn import(
+    portal: &dyn Portal,
     config: &Config,
     ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
 ) -> Result<Output> {
@@ -94,7 +97,7 @@ pub(super) async fn import(
         let users = next_batch(&mut remaining);
         let client = client.clone();
         let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
-        let output = send(config, request, |_| Ok(())).await.map_err(add_hint)?;
+        let output = send(portal, config, request, |_| Ok(())).await.map_err(add_hint)?;
         report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
         bar.set_position((total - remaining.len()) as u64);
         if bar.is_hidden() {

@@ -94,7 +94,7 @@ async fn doctor_warns_before_the_log_fills_redis() {
 async fn event_of_a_command_reaches_the_log_of_the_portal_and_names_who_ran_sudo() {
     for postern in [Postern::redis(), Postern::embedded().await] {
         let mut postern = postern.with_account().await;
-        postern.process.set("POSTERN_LOG", "error,postern::cli::serve=info");
+        postern.process.set("POSTERN_LOG", "error,postern::serve=info");
         let mut postern = postern.running();
         let (status, output) = postern.run(&["accounts", "disable", ADA], &[("SUDO_USER", "grace")], &[]);
         assert!(status == 0 && !output.contains("audit event"), "{output}");

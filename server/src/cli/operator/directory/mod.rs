@@ -14,6 +14,7 @@ pub(in crate::cli) use self::status_text::health_text;
 pub(in crate::cli) use super::protocol::DirectorySummary;
 use super::protocol::{DirectoryCommand, FinishedRun, Output, Reply, Request};
 use super::{client, print_result};
+use crate::cli::portal::Portal;
 use crate::cli::{progress, service};
 use crate::config::Config;
 
@@ -22,23 +23,23 @@ use crate::config::Config;
 /// # Errors
 ///
 /// Fails as [`super::run`] does, and if the run has failed or has not done what was asked.
-pub async fn run(config: &Config, command: DirectoryCommand, as_json: bool) -> Result<()> {
+pub async fn run(portal: &dyn Portal, config: &Config, command: DirectoryCommand, as_json: bool) -> Result<()> {
     let output = match command {
-        DirectoryCommand::Status => status(config).await,
-        DirectoryCommand::Unlink(_) => client::send(config, Request::Directory(command), |_| Ok(())).await,
-        _ => follow_run(config, command).await.map(|run| run_output(&run, service::operator_program())),
+        DirectoryCommand::Status => status(portal, config).await,
+        DirectoryCommand::Unlink(_) => client::send(portal, config, Request::Directory(command), |_| Ok(())).await,
+        _ => follow_run(portal, config, command).await.map(|run| run_output(&run, service::operator_program())),
     };
     print_result(output, as_json)
 }
 
-async fn status(config: &Config) -> Result<Output> {
-    let reply = client::send(config, Request::Directory(DirectoryCommand::Status), |_| Ok(())).await?;
+async fn status(portal: &dyn Portal, config: &Config) -> Result<Output> {
+    let reply = client::send(portal, config, Request::Directory(DirectoryCommand::Status), |_| Ok(())).await?;
     let details: DirectoryDetails = serde_json::from_value(reply.json)?;
     Ok(Output::new(&details, |details| status_text::status(details, service::operator_program())))
 }
 
 /// Starts a run, and shows its progress until it has ended.
-async fn follow_run(config: &Config, command: DirectoryCommand) -> Result<FinishedRun> {
+async fn follow_run(portal: &dyn Portal, config: &Config, command: DirectoryCommand) -> Result<FinishedRun> {
     let mut indicator = progress::spinner("Reading the directory");
     let mut finished = None;
     let on_reply = |reply| {
@@ -49,7 +50,7 @@ async fn follow_run(config: &Config, command: DirectoryCommand) -> Result<Finish
         }
         Ok(())
     };
-    client::send(config, Request::Directory(command), on_reply).await?;
+    client::send(portal, config, Request::Directory(command), on_reply).await?;
     finished.context("unexpected reply from the portal")
 }
 

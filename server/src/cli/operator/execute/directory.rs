@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use postern_app::Services;
 use postern_app::admin::{self, AdminService, DirectoryRequest, DirectoryRun, RunResult};
 use postern_core::engine::InternalError;
 use serde_json::json;
@@ -10,13 +9,14 @@ use tokio::sync::mpsc::Sender;
 use tokio::time::sleep;
 
 use crate::cli::operator::protocol::{DirectoryCommand, DirectorySummary, FinishedRun, Output, Reply, sync_request};
+use crate::cli::portal::OperatorServices;
 
 /// How often a run reports its progress, which also keeps the connection alive while it waits for the directory.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
 pub async fn execute(
-    services: &Services,
+    services: &OperatorServices,
     admin: &AdminService,
     command: DirectoryCommand,
     replies: &Sender<Reply>,

@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
-use postern_app::Services;
 use postern_app::admin::{
     self, AccountQuery, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields,
 };
@@ -28,12 +27,13 @@ use super::protocol::{
 };
 use super::{apps_text, text};
 use crate::backup::Export;
+use crate::cli::portal::OperatorServices;
 use crate::upkeep;
 
 /// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. Only a process that serves
 /// the portal knows of a `mail_failure`.
 pub(super) async fn execute(
-    services: &Services,
+    services: &OperatorServices,
     request: Request,
     user: &str,
     mail_failure: Option<String>,
@@ -57,13 +57,13 @@ pub(super) async fn execute(
 
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
-    services: &Services,
+    services: &OperatorServices,
     admin: &AdminService,
     request: Request,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
 ) -> Result<Reply, CommandError> {
-    let Services { clients, maintenance, .. } = services;
+    let OperatorServices { clients, maintenance, .. } = services;
     // These requests handle secrets in bulk. The others record their own events.
     if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
         services.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
@@ -124,7 +124,7 @@ async fn dispatch(
         Request::Backup => {
             // A store that has stopped accepting writes needs a backup most.
             best_effort("audit event", services.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
-            let mut export = Export::begin(services, false).await?;
+            let mut export = Export::begin(&services.backup, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
             {}
@@ -139,7 +139,7 @@ async fn dispatch(
     }))
 }
 
-async fn setup_link(services: &Services, admin: &AdminService) -> Result<Output, CommandError> {
+async fn setup_link(services: &OperatorServices, admin: &AdminService) -> Result<Output, CommandError> {
     match services.setup.issue_link(admin.actor()).await? {
         Some(link) => Ok(Output::new(&link, text::setup_link)),
         None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
@@ -228,7 +228,7 @@ async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output>
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
-async fn apps(services: &Services, admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+async fn apps(services: &OperatorServices, admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
     let radius_address = services.backend.settings.radius_address;
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
     Ok(match command {

@@ -14,11 +14,10 @@ use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
 use tokio::signal::unix::{Signal, SignalKind, signal};
-use url::Url;
 
-use super::service;
-use crate::app::{App, Platform};
+use crate::app::{App, Platform, operator_services};
 use crate::applications;
+use crate::cli::{describe_store, listen_for_commands, operator_program, startup_summary};
 use crate::config::{Config, ConfigSources, Mail};
 use crate::listener::bind;
 use crate::mail::{ReloadableTransport, Smtp};
@@ -26,7 +25,7 @@ use crate::process;
 use crate::store::{self, InstanceLease};
 use crate::telemetry::{self, Logger};
 
-pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
+pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
     // Handlers are installed first, so that no signal kills the process while it opens the store.
     let mut termination = Termination(signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
     let hangup = signal(SignalKind::hangup())?;
@@ -54,7 +53,7 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
     }
     // The link itself is never logged, because more people can read a log than may administer the portal.
     if !config.is_demo() && matches!(app.services.setup.has_administrator().await, Ok(false)) {
-        let program = service::operator_program();
+        let program = operator_program();
         tracing::info!("there is no administrator yet: run `{program} setup-link` to create one");
     }
     let socket = bind("address", config.address).await?;
@@ -90,7 +89,7 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         tracing::info!(%address, "radius listening");
     }
     let stop = app.shutdown_token().cancelled_owned();
-    let commands = super::operator::listen(config, Arc::clone(&app.services), Arc::clone(&app.health.mail), stop);
+    let commands = listen_for_commands(config, operator_services(&app.services), Arc::clone(&app.health.mail), stop);
     let store = app.store.store();
     let lease = if config.store().is_shared() { Some(InstanceLease::acquire(store).await) } else { None };
     let address = socket.local_addr()?;
@@ -106,28 +105,6 @@ pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger)
         Some(lease) => lease.hold_during(serving).await,
         None => serving.await,
     }
-}
-
-/// Returns the kind and the location of the store, without credentials.
-fn describe_store(config: &Config) -> String {
-    match config.redis_url.as_ref().map(|url| Url::parse(url.expose())) {
-        None => format!("embedded, in {}", config.data_dir.display()),
-        Some(Ok(url)) => format!("Redis at {}", &url[url::Position::BeforeHost..url::Position::AfterPort]),
-        Some(Err(_)) => "Redis".to_owned(),
-    }
-}
-
-/// Returns the URL to open, the store in use and where emails go. Contains no credentials.
-fn startup_summary(config: &Config) -> String {
-    let origin = &config.public_origin;
-    let store = describe_store(config);
-    let emails = match &config.mail {
-        Mail::Demo => format!("not sent (demo): see {origin}/outbox, or this terminal for API keys and invitations"),
-        Mail::Smtp(settings) => format!("sent through {}:{}", settings.server.host, settings.server.port),
-    };
-    format!(
-        "\nPostern is ready. Press Ctrl+C to stop it.\n\n  Open:    {origin}\n  Store:   {store}\n  Emails:  {emails}\n"
-    )
 }
 
 /// `SIGTERM` and `SIGINT`.
@@ -174,7 +151,7 @@ impl Reloader {
             _ => None,
         };
         self.services.applications.reload(config.declarations()).await?;
-        applications::log_mistakes(&self.services);
+        applications::log_mistakes(&self.services.applications, &self.services.backend.settings);
         self.logger.set_filter(&config.log)?;
         let mut pending = self.initial.differences(&config);
         pending.retain(|name| *name != "log" && !name.starts_with("gate."));
@@ -185,27 +162,5 @@ impl Reloader {
         let gate_rules = config.gate.rules.iter().count();
         tracing::warn!(log = %config.log, gate_rules, needs_restart = pending.join(", "), "configuration reloaded");
         Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn startup_summary_names_servers_without_credentials() {
-        let variables = [
-            (
-                "POSTERN_REDIS_URL",
-                "redis-sentinel://user:hunter2@db:26379?sentinelServiceName=a&sentinelPassword=hunter2",
-            ),
-            ("POSTERN_SMTP_URL", "smtp://user:hunter2@localhost:2525"),
-            ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ];
-        let variables = variables.map(|(name, value)| (name.to_owned(), value.to_owned())).to_vec();
-        let config = Config::load(&ConfigSources { variables, ..ConfigSources::default() }).expect("valid settings");
-        let summary = startup_summary(&config);
-        assert!(summary.contains("Redis at db:26379\n") && summary.contains("through localhost:2525\n"), "{summary}");
-        assert!(!summary.contains("hunter2"), "{summary}");
     }
 }

@@ -1,0 +1,46 @@
+//! Gives the command line the assembled portal.
+
+use anyhow::Result;
+use async_trait::async_trait;
+use postern_app::maintenance::Restorer;
+use postern_app::vault::Vaults;
+use postern_core::model::Timestamp;
+use postern_core::seal::MasterBytes;
+
+use crate::app::{self, Platform};
+use crate::cli::{OperatorServices, Portal};
+use crate::config::{Config, ConfigSources};
+use crate::serve;
+use crate::store::OpenStore;
+use crate::telemetry::Logger;
+
+/// The portal with all of its features, on this machine's clock and randomness.
+pub struct Postern;
+
+#[async_trait(?Send)]
+impl Portal for Postern {
+    async fn serve(&self, config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
+        serve::run(config, sources, logger).await
+    }
+
+    async fn open(&self, config: &Config) -> Result<OperatorServices> {
+        let services = app::open_for_command(config).await?;
+        Ok(app::operator_services(&services))
+    }
+
+    async fn open_on_store(
+        &self,
+        config: &Config,
+        store: &OpenStore,
+        keys: &[MasterBytes],
+    ) -> Result<OperatorServices> {
+        let services = app::open_services_on_store(config, store, keys).await?;
+        Ok(app::operator_services(&services))
+    }
+
+    fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer> {
+        let platform = Platform::default();
+        let methods = app::factor_modules(config, &platform).methods();
+        Restorer::new(keys, platform.entropy, &methods, Vaults::page_keys, now)
+    }
+}
