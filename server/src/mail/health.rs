@@ -53,7 +53,7 @@ impl MailHealth {
         let mut state = self.lock();
         state.last_success = Some(now);
         if state.awaited_recovery.take().is_some() {
-            tracing::info!("mail delivery works again");
+            tracing::info!(target: "postern::mail", "mail delivery works again");
         }
     }
 
@@ -73,7 +73,7 @@ impl MailHealth {
     pub(super) fn record_failure(&self, now: Timestamp, error: String, until: Recovery) {
         let mut state = self.lock();
         if state.awaited_recovery.replace(until).is_none() {
-            tracing::warn!(%error, "mail delivery fails; emails are retried until they expire");
+            tracing::warn!(target: "postern::mail", %error, "mail delivery fails; emails are retried until they expire");
         }
         state.last_failure = Some((now, error));
     }

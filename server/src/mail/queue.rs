@@ -86,7 +86,7 @@ impl EmailSource for QueuedEmails {
 
     async fn on_sent(&self, job: &LeasedJob) {
         if let Err(error) = self.emails.count_delivery(job.id.lane).await {
-            tracing::warn!(%error, "failed to count a delivered email");
+            tracing::warn!(target: "postern::mail", %error, "failed to count a delivered email");
         }
     }
 
@@ -237,7 +237,7 @@ impl Queue {
                 Ok(()) => store_is_up = true,
                 // The store logs its own failures; this line reports the effect on emails.
                 Err(error) if std::mem::replace(&mut store_is_up, false) => {
-                    tracing::warn!(%error, "email delivery paused: the store is unavailable");
+                    tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
                 }
                 Err(_) => {}
             }
@@ -262,7 +262,7 @@ impl Queue {
         }
         let drain = async { while deliveries.join_next().await.is_some() {} };
         if timeout(self.options.grace, drain).await.is_err() {
-            tracing::warn!("stopping during deliveries; unfinished emails are sent again when their leases expire");
+            tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
         }
     }
 
@@ -304,16 +304,16 @@ impl Queue {
             Ok(Some(email)) => return self.attempt(&job, &email).await,
             Ok(None) => self.finish(job.id).await,
             Err(OpenEmailError::Transient(error)) => {
-                tracing::warn!(%error, "cannot decrypt a queued email; will retry");
+                tracing::warn!(target: "postern::mail", %error, "cannot decrypt a queued email; will retry");
                 let due = self.clock.now() + self.options.retry_after(&job);
                 self.retry_store_call(|| self.store.postpone(job.id, due)).await;
             }
             Err(OpenEmailError::RateLimited(until)) => {
-                tracing::debug!(job = job.id.number, "email deferred: hourly rate limit reached");
+                tracing::debug!(target: "postern::mail", job = job.id.number, "email deferred: hourly rate limit reached");
                 self.retry_store_call(|| self.store.postpone(job.id, until)).await;
             }
             Err(OpenEmailError::Unreadable(error)) => {
-                tracing::error!(job = job.id.number, %error, "dropped an unreadable queued email");
+                tracing::error!(target: "postern::mail", job = job.id.number, %error, "dropped an unreadable queued email");
                 result_counter("corrupt").increment(1);
                 self.finish(job.id).await;
             }
@@ -324,7 +324,7 @@ impl Queue {
     async fn attempt(&self, job: &LeasedJob, email: &Email) -> Feedback {
         let expires_at = email.expires_at.min(job.expires_at);
         if expires_at <= self.clock.now() {
-            tracing::warn!(to = ?email.to, "an email expired before it was sent");
+            tracing::warn!(target: "postern::mail", to = ?email.to, "an email expired before it was sent");
             result_counter("expired").increment(1);
             self.finish(job.id).await;
             return Feedback::None;
@@ -337,13 +337,13 @@ impl Queue {
             Ok(()) => {
                 result_counter("delivered").increment(1);
                 self.source.on_sent(job).await;
-                tracing::info!(to = ?email.to, attempts = job.lease_count, "email delivered");
+                tracing::info!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email delivered");
                 self.finish(job.id).await;
                 Feedback::Accepted
             }
             Err(DeliveryError::Permanent(error)) => {
                 result_counter("rejected").increment(1);
-                tracing::warn!(to = ?email.to, %error, "email rejected permanently");
+                tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
                 Feedback::None
             }
@@ -382,20 +382,20 @@ impl Queue {
                 () = sleep(self.options.renew_interval) => {}
             }
             if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
-                tracing::debug!(%error, "failed to renew an email's lease");
+                tracing::debug!(target: "postern::mail", %error, "failed to renew an email's lease");
             }
         }
     }
 
     async fn retry_later(&self, job: &LeasedJob, email: &Email, expires_at: Timestamp, error: &str, now: Timestamp) {
-        tracing::debug!(to = ?email.to, %error, attempts = job.lease_count, "email deferred");
+        tracing::debug!(target: "postern::mail", to = ?email.to, %error, attempts = job.lease_count, "email deferred");
         let due = now + self.options.retry_after(job);
         if due < expires_at {
             result_counter("deferred").increment(1);
             self.retry_store_call(|| self.store.postpone(job.id, due)).await;
         } else {
             result_counter("expired").increment(1);
-            tracing::warn!(to = ?email.to, attempts = job.lease_count, "email dropped: it expires before its next attempt");
+            tracing::warn!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email dropped: it expires before its next attempt");
             self.finish(job.id).await;
         }
     }
@@ -412,7 +412,7 @@ impl Queue {
             }
         };
         if timeout(self.options.ack_timeout, retries).await.is_err() {
-            tracing::warn!("the store was unavailable for too long: an email may be sent twice");
+            tracing::warn!(target: "postern::mail", "the store was unavailable for too long: an email may be sent twice");
         }
     }
 

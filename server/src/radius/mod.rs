@@ -61,7 +61,7 @@ impl Listener {
             let Some(permit) = self.admission.try_admit(client) else {
                 metrics::counter!(REQUESTS_METRIC, "result" => "overloaded").increment(1);
                 if let Some(suppressed) = overload_log.permit() {
-                    tracing::warn!(%client, suppressed, "dropped a request, because too many are in flight");
+                    tracing::warn!(target: "postern::radius", %client, suppressed, "dropped a request, because too many are in flight");
                 }
                 continue;
             };
@@ -78,7 +78,7 @@ impl Listener {
                 Ok(request) => return request,
                 Err(error) => {
                     if let Some(suppressed) = error_log.permit() {
-                        tracing::error!(%error, suppressed, "cannot receive requests");
+                        tracing::error!(target: "postern::radius", %error, suppressed, "cannot receive requests");
                     }
                     sleep(RECEIVE_BACKOFF).await;
                 }
@@ -99,7 +99,7 @@ impl Listener {
         if let Err(error) = self.socket.send(&response.datagram, endpoints).await
             && let Some(suppressed) = self.send_error_log.permit()
         {
-            tracing::warn!(%error, client = %endpoints.remote.ip(), suppressed, "cannot send a response");
+            tracing::warn!(target: "postern::radius", %error, client = %endpoints.remote.ip(), suppressed, "cannot send a response");
         }
     }
 }
