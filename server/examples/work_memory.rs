@@ -5,10 +5,10 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-use postern::workers::Workers;
 use postern_core::model::{Argon2Params, Network};
 use postern_core::port::{BlockingPool, WorkError, WorkOrder, WorkPriority};
 use postern_core::seal::hash_secret;
+use postern_platform::workers::Workers;
 
 const CONCURRENT_JOBS: u32 = 40;
 const CODES_PER_SET: u8 = 10;

@@ -21,31 +21,32 @@ use postern_app::radius::REQUESTS_METRIC;
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
+use postern_backup_files::{BackupSchedule, BackupSource, VaultReader, newest_backup};
+use postern_cli::OperatorServices;
+use postern_config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
 use postern_core::engine::InternalError;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy, MailServer, Mailer, Store, StoreMemory, StoreStatus, StoredValue};
 use postern_core::seal::MasterBytes;
+use postern_edge::headers;
+use postern_edge::health::{Health, StoreHealth};
+use postern_ldap::{LdapReader, ReadLimits};
+use postern_listener::acme::{self, AcmeClient};
+use postern_listener::{
+    CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error, radius,
+};
+use postern_mail::{Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
+use postern_platform::telemetry::{Logger, metrics};
+use postern_platform::workers::Workers;
+use postern_platform::{SystemClock, SystemEntropy};
+use postern_store::OpenStore;
+use postern_tasks::{Tasks, applications, audit, directory, logout, upkeep};
 use tokio::net::TcpListener;
 use tokio::sync::Notify;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-use crate::backup::{BackupSchedule, BackupSource, VaultReader, newest_backup};
-use crate::cli::OperatorServices;
-use crate::config::{AdminCredentials, BackupSettings, CertificateSource, Config, Mail};
-use crate::health::{Health, StoreHealth};
-use crate::ldap::{LdapReader, ReadLimits};
-use crate::listener::acme::{self, AcmeClient};
-use crate::listener::{CertificateResolver, ConnectionCaps, Listener, TlsAcceptor, TrustedProxies, bind, bind_error};
-use crate::mail::{Outbox, Queue, QueueOptions, QueuedEmails, ReloadableTransport, Smtp};
-use crate::middleware::headers;
-use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
-use crate::store::{self, OpenStore};
-use crate::tasks::Tasks;
-use crate::telemetry::{Logger, metrics};
-use crate::workers::Workers;
-use crate::{applications, audit, directory, logout, radius, upkeep};
 
 /// How long shutdown waits for requests in flight.
 pub const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
@@ -109,8 +110,8 @@ impl App {
         services.maintenance.claim_store().await?;
         applications::report_start(&services.applications, &services.backend.settings).await;
         // Only the server writes the store ID file, because a command may run as another user or in another directory.
-        if store::read_marker(&config.data_dir)?.is_none() {
-            store::write_marker(&config.data_dir, services.maintenance.store_identity());
+        if postern_store::read_marker(&config.data_dir)?.is_none() {
+            postern_store::write_marker(&config.data_dir, services.maintenance.store_identity());
         }
 
         let mail = Arc::new(ReloadableTransport::new(match &config.mail {
@@ -363,7 +364,7 @@ async fn open_services(
         terminates_tls: config.tls.is_some(),
         has_trusted_proxies: !config.trusted_proxies.is_empty(),
         branding: config.branding.clone(),
-        expected_store: store::read_marker(&config.data_dir)?,
+        expected_store: postern_store::read_marker(&config.data_dir)?,
         ..config.settings.clone()
     };
     match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
@@ -376,7 +377,7 @@ async fn open_services(
             Ok(Arc::new(services))
         }
         Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {
-            let marker = store::marker_path(&config.data_dir);
+            let marker = postern_store::marker_path(&config.data_dir);
             Err(anyhow!("{error}. To start with an empty store, remove {}", marker.display()))
         }
         Err(error) => Err(error.into()),
@@ -502,7 +503,7 @@ impl Process for RunningProcess {
     }
 
     fn set_log_filter(&self, filter: &str) -> Result<String, String> {
-        let filter = crate::config::log_filter(filter)?;
+        let filter = postern_config::log_filter(filter)?;
         self.logger.set_filter(&filter).map_err(|error| error.to_string())?;
         Ok(filter)
     }

@@ -1,56 +1,25 @@
-//! The server process. All sockets, files and clocks are in this crate; [`postern_app`] has none.
+//! The composition root: connects the features in `app/` with the adapters in `server/`, and serves them.
 //!
-//! Modules import only modules above them in this list:
+//! This crate may use all others, and is the only one in `server/` that uses [`postern_app`]. It is compiled again
+//! after every change, so it contains nothing but wiring.
 //!
-//! | Module | Contents |
+//! | Crate | Contents |
 //! |---|---|
-//! | [`platform`] | The system clock and random number generator |
-//! | [`process`] | Resource limits and systemd notification |
-//! | [`config`] | Settings from the file, the environment and flags |
-//! | [`telemetry`] | Logs, metrics and request ids |
-//! | [`workers`] | A thread pool with a fair queue for CPU-intensive work |
-//! | [`store`] | The redb and Redis adapters |
-//! | `audit` | The background task of the audit log |
-//! | [`backup`] | Backup files, the journal and the schedule |
-//! | [`mail`] | SMTP and the queue worker |
-//! | [`ldap`] | Reads people and groups from OpenLDAP and Active Directory |
-//! | `logout` | Delivers the back-channel logouts of OpenID Connect |
-//! | `directory` | The schedule and the metrics of directory runs |
-//! | `listener` | Connections, their limits, TLS and ACME |
-//! | `radius` | The UDP listener of RADIUS |
-//! | [`assets`] | The embedded stylesheet, icons and scripts |
-//! | [`health`] | `/healthz` and `/readyz` |
-//! | [`middleware`] | The edge service in front of the routes |
-//! | [`router`] | Mounts the features |
-//! | [`app`] | The composition root |
-//! | [`cli`] | The commands |
+//! | [`postern_platform`] | The clock, randomness, worker threads, logs and metrics |
+//! | [`postern_store`] | The redb and Redis adapters |
+//! | [`postern_config`] | Settings from the file, the environment and flags |
+//! | [`postern_mail`] | SMTP and the queue worker |
+//! | [`postern_ldap`] | Reads people and groups from OpenLDAP and Active Directory |
+//! | [`postern_backup_files`] | Backup files, the journal and the schedule |
+//! | [`postern_listener`] | Connections, their limits, TLS and ACME, and the UDP socket of RADIUS |
+//! | [`postern_edge`] | The edge service in front of the routes, `/healthz` and `/readyz` |
+//! | [`postern_assets`] | The embedded stylesheets, icons and scripts |
+//! | [`postern_tasks`] | Background tasks |
+//! | [`postern_cli`] | The commands |
 
 pub mod app;
-mod applications;
-pub mod assets;
-mod audit;
-pub mod backup;
-pub mod cli;
-pub mod config;
-mod directory;
-mod distinguished_name;
-pub mod health;
-pub mod ldap;
-mod listener;
-mod logout;
-pub mod mail;
-pub mod middleware;
-pub mod platform;
 mod portal;
-pub mod process;
-mod radius;
 pub mod router;
 mod serve;
-pub mod store;
-mod tasks;
-pub mod telemetry;
-mod tls_error;
-mod upkeep;
-pub mod workers;
 
 pub use portal::Postern;

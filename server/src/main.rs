@@ -5,5 +5,5 @@
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> std::process::ExitCode {
-    postern::cli::main(&postern::Postern)
+    postern_cli::main(&postern::Postern)
 }

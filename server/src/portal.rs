@@ -4,15 +4,15 @@ use anyhow::Result;
 use async_trait::async_trait;
 use postern_app::maintenance::Restorer;
 use postern_app::vault::Vaults;
+use postern_cli::{OperatorServices, Portal};
+use postern_config::{Config, ConfigSources};
 use postern_core::model::Timestamp;
 use postern_core::seal::MasterBytes;
+use postern_platform::telemetry::Logger;
+use postern_store::OpenStore;
 
 use crate::app::{self, Platform};
-use crate::cli::{OperatorServices, Portal};
-use crate::config::{Config, ConfigSources};
 use crate::serve;
-use crate::store::OpenStore;
-use crate::telemetry::Logger;
 
 /// The portal with all of its features, on this machine's clock and randomness.
 pub struct Postern;

@@ -17,15 +17,13 @@ use postern_app::vault::{self, Vaults};
 use postern_app::{
     Services, account, admin, clients, hardware_tokens, oidc, reference, sample_company, setup, sign_in, walkthrough,
 };
+use postern_config::{Config, FrontPage};
 use postern_core::rules::features::Availability;
+use postern_edge::network::Proxies;
+use postern_edge::{Edge, health, proxy_report, trailing_slash};
 use serde_json::json;
 use tower_http::CompressionLevel;
 use tower_http::compression::CompressionLayer;
-
-use crate::config::{Config, FrontPage};
-use crate::middleware::network::Proxies;
-use crate::middleware::{Edge, proxy_report, trailing_slash};
-use crate::{assets, health};
 
 /// Lets search engines index only the front page (RFC 9309).
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /assets/\nDisallow: /\n";
@@ -71,7 +69,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
         admin::routes(&services.admin, Arc::clone(&dependencies.process)),
         setup::routes(services.setup.clone(), Arc::clone(&dependencies.process)),
         unless_off(features.clients, clients::routes(clients, services.email_codes.clone())),
-        unless_off(features.vault, vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js"))),
+        unless_off(features.vault, vault::routes(dependencies.vaults.clone(), postern_assets::text("vault-worker.js"))),
         unless_off(features.quorum, quorum::routes(quorum, dependencies.streams.clone())),
         walkthrough::routes(services.users.clone(), features.walkthrough),
     ]);
@@ -90,7 +88,7 @@ fn with_demo(routes: Routes, services: &Services) -> Routes {
 pub fn router(dependencies: RouterConfig<'_>) -> Router {
     let routes = features(&dependencies);
     let RouterConfig { config, services, sessions, vaults, health, operators, requests_per_network, .. } = dependencies;
-    let (asset_routes, assets) = assets::routes(&config.branding);
+    let (asset_routes, assets) = postern_assets::routes(&config.branding);
     let features = config.settings.features;
     let is_walkthrough_public = features.walkthrough == Availability::Everyone;
     let walkthrough_is_home = is_walkthrough_public && (config.is_demo() || config.front == FrontPage::Walkthrough);

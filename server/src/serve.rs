@@ -13,17 +13,17 @@ use std::sync::Arc;
 use anyhow::Result;
 use futures::FutureExt as _;
 use postern_app::Services;
+use postern_cli::{describe_store, listen_for_commands, operator_program, startup_summary};
+use postern_config::{Config, ConfigSources, Mail};
+use postern_listener::bind;
+use postern_mail::{ReloadableTransport, Smtp};
+use postern_platform::process;
+use postern_platform::telemetry::{self, Logger};
+use postern_store::InstanceLease;
+use postern_tasks::applications;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
 use crate::app::{App, Platform, operator_services};
-use crate::applications;
-use crate::cli::{describe_store, listen_for_commands, operator_program, startup_summary};
-use crate::config::{Config, ConfigSources, Mail};
-use crate::listener::bind;
-use crate::mail::{ReloadableTransport, Smtp};
-use crate::process;
-use crate::store::{self, InstanceLease};
-use crate::telemetry::{self, Logger};
 
 pub(crate) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
     // Handlers are installed first, so that no signal kills the process while it opens the store.

@@ -112,6 +112,9 @@ pub struct Script {
 }
 
 impl Assets {
+    /// The start of every asset's path.
+    pub const PREFIX: &str = "/assets/";
+
     /// Returns a script by its path below `public/`.
     pub fn script(&self, name: &str) -> Option<&Script> {
         self.scripts.iter().find(|script| script.name == name)

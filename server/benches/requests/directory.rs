@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use http::Method;
-use postern::platform::SystemClock;
 use postern_app::admin::DirectoryDetails;
 use postern_app::directory::{Outcome, Run};
 use postern_app::users::tables;
@@ -12,6 +11,7 @@ use postern_core::engine::records;
 use postern_core::model::{Secret, User};
 use postern_core::port::{Clock as _, Content, Key, Revision, Scope};
 use postern_core::seal::Sealer;
+use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::browser::Browser;
 use testkit::operator::{MASTER, Postern};

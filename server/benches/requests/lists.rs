@@ -4,12 +4,12 @@ use std::ops::RangeInclusive;
 use std::time::Instant;
 
 use futures::TryStreamExt as _;
-use postern::platform::SystemEntropy;
 use postern_app::Services;
 use postern_app::admin::{AccountQuery, AuditQuery, ExportFormat};
 use postern_app::audit::{Action, AuditEvent, Subject};
 use postern_core::model::UserId;
 use postern_core::port::Entropy;
+use postern_platform::SystemEntropy;
 use testkit::operator::{ADA, Postern};
 
 use crate::console;

@@ -3,8 +3,8 @@
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use serde_json::{Value, json};
 use testkit::prometheus::Scrape;
 use testkit::radius::{RadiusClient, Verdict};

@@ -6,9 +6,9 @@ use std::time::Duration;
 
 use axum::Router;
 use postern::app::{App, Platform};
-use postern::config::{Config, ConfigSources, ConnectionLimits};
 use postern_app::Services;
 use postern_app::factors::FactorModule;
+use postern_config::{Config, ConfigSources, ConnectionLimits};
 use postern_core::port::{Clock as _, Key, LoadedRecord, Store};
 use postern_testing::ManualClock;
 use tempfile::TempDir;

@@ -224,7 +224,7 @@ impl Browser {
 
 /// Skips the system's CA certificates, which take longer to load than most tests take to run.
 fn client() -> reqwest::Client {
-    postern::platform::prepare_tls();
+    postern_platform::prepare_tls();
     let builder = reqwest::Client::builder().tls_certs_only([]).no_proxy();
     builder.redirect(reqwest::redirect::Policy::none()).build().expect("a client")
 }

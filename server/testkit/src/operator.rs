@@ -7,7 +7,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
-use postern::platform::{SystemClock, SystemEntropy};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::email::CodeForm;
 use postern_app::sign_in::SignInOutcome;
@@ -16,6 +15,7 @@ use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, SessionContext, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::rules::sign_up::AllowListEntry;
+use postern_platform::{SystemClock, SystemEntropy};
 use postern_testing::InlinePool;
 
 use crate::phone::Phone;

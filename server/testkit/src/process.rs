@@ -7,9 +7,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
 use std::sync::mpsc::{Receiver, channel};
 
-use postern::config::{Config, ConfigSources};
-use postern::store::{EmbeddedStore, RedisStore};
+use postern_config::{Config, ConfigSources};
 use postern_core::port::Store;
+use postern_store::{EmbeddedStore, RedisStore};
 use tempfile::TempDir;
 
 use crate::redis::free_port;

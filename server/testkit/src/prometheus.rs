@@ -18,7 +18,7 @@ pub struct Scrape {
 
 impl Scrape {
     pub async fn fetch(address: SocketAddr) -> Self {
-        postern::platform::prepare_tls();
+        postern_platform::prepare_tls();
         let response = reqwest::get(format!("http://{address}/metrics")).await.expect("a response");
         assert_eq!(response.status(), 200);
         assert_eq!(response.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");

@@ -3,9 +3,9 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern::config::{Config, ConfigSources};
-use postern::ldap::{LdapReader, ReadLimits};
 use postern_app::directory::{DirectoryReader as _, ReadErrorKind};
+use postern_config::{Config, ConfigSources};
+use postern_ldap::{LdapReader, ReadLimits};
 use testkit::wait::within;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
-use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Expect, Key, Lane, LoadedRecord, NewJob, RecordChange, Store, Write, WriteOutcome};
+use postern_store::{RedisSettings, RedisStore};
 use testkit::redis::RedisServer;
 use testkit::wait::block_until;
 use tokio::sync::MutexGuard;

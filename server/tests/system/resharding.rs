@@ -3,9 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern::store::RedisStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Commit, Expect, Key, Lane, NewJob, Store, Write};
+use postern_store::RedisStore;
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;

@@ -13,7 +13,7 @@ const EXEMPT: [&str; 7] = [
     "app/core/src/port/store.rs",
     "app/src/backend.rs",
     "app/src/maintenance/",
-    "server/src/store/",
+    "server/store/",
 ];
 
 fn builds_key(code: &str) -> bool {

@@ -5,8 +5,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::UnixStream;
 use std::path::Path;
 
-use postern::platform::SystemClock;
 use postern_core::port::{Clock, Expect, Key, Write};
+use postern_platform::SystemClock;
 use serde_json::json;
 use testkit::operator::{ADA, Postern};
 use testkit::wait;

@@ -4,9 +4,9 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use data_encoding::BASE64;
-use postern::platform::SystemClock;
-use postern::process::current_user_name;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
+use postern_platform::process::current_user_name;
 use serde_json::{Value, json};
 use testkit::operator::{ADA, MASTER, Postern};
 

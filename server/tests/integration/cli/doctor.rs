@@ -3,8 +3,8 @@
 use std::net::UdpSocket;
 use std::time::{Duration, SystemTime};
 
-use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use testkit::operator::Postern;
 
 fn findings(postern: &Postern, variables: &[(&str, &str)]) -> (i32, serde_json::Value) {

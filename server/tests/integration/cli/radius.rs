@@ -1,8 +1,8 @@
 //! The commands for applications that use RADIUS.
 
-use postern::platform::SystemClock;
 use postern_core::model::FAILURES_FOR_LOCKOUT;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use serde_json::Value;
 use testkit::operator::Postern;
 use testkit::radius::{RadiusClient, Verdict};

@@ -3,7 +3,7 @@
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
-use postern::process::current_user_name;
+use postern_platform::process::current_user_name;
 use reqwest::{Client, Method};
 use testkit::browser::Browser;
 use testkit::process::{MASTER_KEY, Process};
@@ -204,7 +204,7 @@ async fn slow_blocked_log_output_does_not_block_requests() {
     // Stdout and stderr are piped but never read, so writes eventually block.
     let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let mut running = KillOnDrop(child.expect("the binary is built"));
-    postern::platform::prepare_tls();
+    postern_platform::prepare_tls();
     let client = Client::new();
     let url = format!("http://{}/healthz", process.address);
     while client.get(&url).send().await.is_err() {

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use postern::config::{Config, ConfigSources, SETTINGS, Secrecy};
+use postern_config::{Config, ConfigSources, SETTINGS, Secrecy};
 
 use crate::config::{HASH, KEY, TestDir, load, load_error, load_errors, postern, variables};
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern::config::{Config, LdapKind, LdapSettings};
+use postern_config::{Config, LdapKind, LdapSettings};
 
 use super::{TestDir, assert_errors_match, load, load_error, load_errors, variables};
 

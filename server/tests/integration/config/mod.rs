@@ -12,8 +12,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU8, AtomicU32, Ordering};
 
-use postern::cli;
-use postern::config::{Config, ConfigErrors, ConfigSources, FrontPage, SETTINGS, Secrecy};
+use postern_config::{Config, ConfigErrors, ConfigSources, FrontPage, SETTINGS, Secrecy};
 use postern_core::port::Entropy;
 use postern_core::rules::sign_up::SignUp;
 
@@ -401,11 +400,11 @@ fn every_setting_except_secrets_has_a_flag() {
             ["postern", "serve", &flag, "x"],
             ["postern", &flag, "x", "serve"],
         ] {
-            let invocation = cli::parse(args).unwrap_or_else(|error| panic!("{args:?}: {error}"));
+            let invocation = postern_cli::parse(args).unwrap_or_else(|error| panic!("{args:?}: {error}"));
             assert_eq!(invocation.sources.flags, [(setting.name.as_str(), "x".to_owned())], "{args:?}");
         }
     }
-    assert!(cli::parse(["postern", "--master-key", KEY]).is_err());
+    assert!(postern_cli::parse(["postern", "--master-key", KEY]).is_err());
 }
 
 fn postern(args: &[&str], variables: &[(&str, &str)]) -> Output {
@@ -448,7 +447,7 @@ fn usage_error_exits_2_and_help_exits_0() {
 #[test]
 fn settings_are_listed_only_in_serve_help() {
     for (command, lists_settings) in [("serve", true), ("--help", false), ("backup", false), ("accounts", false)] {
-        let help = cli::parse(["postern", command, "--help"]).err().expect("help is an error").to_string();
+        let help = postern_cli::parse(["postern", command, "--help"]).err().expect("help is an error").to_string();
         assert_eq!(help.contains("--smtp-url"), lists_settings, "{help}");
     }
 }

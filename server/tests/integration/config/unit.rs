@@ -22,6 +22,6 @@ fn systemd_unit_always_restarts_and_allows_graceful_shutdown() {
     assert_directive("LimitCORE", "0");
     let number = |name: &str| unit[name].parse::<u64>().expect("a number");
     assert!(number("RestartSec") >= 1 && number("LimitNOFILE") >= 65_536);
-    let shutdown_time = postern::app::SHUTDOWN_GRACE + postern::mail::QueueOptions::default().grace;
+    let shutdown_time = postern::app::SHUTDOWN_GRACE + postern_mail::QueueOptions::default().grace;
     assert!(number("TimeoutStopSec") > shutdown_time.as_secs(), "covers draining requests and then emails");
 }

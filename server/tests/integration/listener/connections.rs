@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use futures::future::select_all;
-use postern::config::ConnectionLimits;
+use postern_config::ConnectionLimits;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::raw;
 use testkit::prometheus::Scrape;

@@ -4,9 +4,9 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern::mail::{QueueOptions, Transport};
 use postern_core::model::Email;
 use postern_core::port::{Clock, DeliveryError, Lane, Mailer, Store};
+use postern_mail::{QueueOptions, Transport};
 use postern_testing::{ManualClock, MemoryStore};
 use testkit::wait::until;
 use tokio::sync::Semaphore;

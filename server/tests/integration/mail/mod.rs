@@ -9,12 +9,12 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use postern::config::{Config, ConfigSources, Mail};
-use postern::mail::{self, Outbox, Smtp, Transport};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::{Services, factors};
+use postern_config::{Config, ConfigSources, Mail};
 use postern_core::model::{Email, EmailAddress, EmailKind, Language, Secret, SessionHandle};
 use postern_core::port::{Clock, DeliveryError, Mailer};
+use postern_mail::{Outbox, Smtp, Transport};
 use postern_testing::{InlinePool, ManualClock, MemoryStore, SeededEntropy};
 use testkit::smtp::{ReceivedEmail, SmtpBehavior, SmtpEncryption, SmtpServer};
 
@@ -275,9 +275,11 @@ async fn test_email_is_sent_in_every_language() {
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let config = configure(&server, &server.url()).expect("valid settings");
     let to: EmailAddress = "ada@example.org".parse().expect("an address");
-    mail::probe(&config).await.expect("a response");
+    postern_mail::probe(&config).await.expect("a response");
     for language in Language::ALL {
-        mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy).await.expect("delivery succeeds");
+        postern_mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy)
+            .await
+            .expect("delivery succeeds");
     }
     let received = server.received();
     let subjects: Vec<_> = received.iter().map(|message| message.subject.as_str()).collect();
@@ -286,7 +288,7 @@ async fn test_email_is_sent_in_every_language() {
     assert!(received[0].text.contains("http://localhost:3000"));
 
     let demo = Config::load(&ConfigSources::default()).expect("the defaults");
-    let failure = mail::send_test_email(&demo, to, Language::English, clock.now(), &entropy)
+    let failure = postern_mail::send_test_email(&demo, to, Language::English, clock.now(), &entropy)
         .await
         .expect_err("nowhere to send it");
     assert!(failure.to_string().contains("smtp.url is not set"));

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use metrics_exporter_prometheus::PrometheusBuilder;
-use postern::mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
-use postern::store::EmbeddedStore;
 use postern_core::model::Email;
 use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
+use postern_mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
+use postern_store::EmbeddedStore;
 use postern_testing::{ManualClock, MemoryStore};
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};

@@ -1,7 +1,7 @@
 //! Mail servers with private certificates or unusual authentication.
 
-use postern::mail::Transport as _;
 use postern_core::port::Mailer as _;
+use postern_mail::Transport as _;
 use postern_testing::ManualClock;
 use testkit::smtp::{SmtpEncryption, SmtpServer};
 use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};

@@ -3,9 +3,9 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use fastrand::Rng;
-use postern::store::EmbeddedStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, Store as _, Write};
+use postern_store::EmbeddedStore;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 

@@ -6,13 +6,13 @@ use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern::store::{EmbeddedStore, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     self, Commit, Expect, JobId, Key, Lane, LoadedRecord, LogEntry, NewJob, RecordChange, Revision, Store, Tally,
     Window, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
+use postern_store::{EmbeddedStore, RedisStore};
 use postern_testing::MemoryStore;
 use proptest::collection::vec;
 use proptest::option;

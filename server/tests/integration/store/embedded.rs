@@ -5,13 +5,13 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern::store::EmbeddedStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Operation, RecordChange, Revision, Store,
     StoredValue, Window, Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
+use postern_store::EmbeddedStore;
 use tempfile::TempDir;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);

@@ -4,10 +4,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, Store, Write, WriteOutcome};
 use postern_core::rules::throttle::{Attempt, Policy};
+use postern_store::{RedisSettings, RedisStore};
 use testkit::redis::RedisServer;
 use testkit::wait::{until, within};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};

@@ -5,13 +5,13 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
-use postern::store::{RedisSettings, RedisStore};
 use postern_core::model::Timestamp;
 use postern_core::port::{
     Commit, Expect, IndexRange, Key, Lane, LogEntry, NewJob, Operation, Order, RecordChange, Store, Tally, Window,
     Write, WriteOutcome,
 };
 use postern_core::rules::throttle::Policy;
+use postern_store::{RedisSettings, RedisStore};
 use testkit::browser::Browser;
 use testkit::process::Process;
 use testkit::redis::RedisServer;

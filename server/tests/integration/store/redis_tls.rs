@@ -2,8 +2,8 @@
 
 use std::path::PathBuf;
 
-use postern::store::{RedisSettings, RedisStore};
 use postern_core::port::Store as _;
+use postern_store::{RedisSettings, RedisStore};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use tempfile::TempDir;
 use testkit::process::Process;

@@ -1,7 +1,7 @@
 //! At `trace` level, the server binary logs requests and auth events but no secrets.
 
-use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::browser::Browser;

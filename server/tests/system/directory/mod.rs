@@ -5,10 +5,10 @@ mod mistakes;
 mod openldap;
 mod sync;
 
-use postern::config::{Config, ConfigSources};
-use postern::ldap::{LdapReader, ReadLimits};
 use postern_app::directory::{DirectoryReader as _, Entry, ReadError, ReadErrorKind};
+use postern_config::{Config, ConfigSources};
 use postern_core::model::GroupName;
+use postern_ldap::{LdapReader, ReadLimits};
 use testkit::directory_server::Variables;
 
 /// A demo reads no directory. These tests send no email.

@@ -73,7 +73,7 @@ fn pairs(pairs: &[(&str, &str)]) -> Vec<(String, String)> {
 
 /// Calls the vault API for the native-format vault, as the vault page does.
 async fn call_native_vault(process: &Process, method: Method, body: Value) -> Value {
-    postern::platform::prepare_tls();
+    postern_platform::prepare_tls();
     let request = Client::new().request(method, format!("{}/api/v1/vault/totps", process.origin()));
     let response = request.header("X-User-Hash", OTHER_ID).json(&body).send().await.expect("a response");
     assert_eq!(response.status(), 200);

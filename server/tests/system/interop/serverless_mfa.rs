@@ -111,7 +111,7 @@ async fn killed_import_of_1000_users_completes_on_retry() {
     assert!(number("existing") >= 500 && number("of_other_keys") == 1, "{summary}");
     assert_eq!((&summary["unread"], &summary["left_out"]), (&json!([]), &json!([])));
 
-    postern::platform::prepare_tls();
+    postern_platform::prepare_tls();
     for number in [0, 959] {
         let url = format!("{}/api/v1/mfa/totp/{}/validate", postern.origin(), uuid(number));
         let request = Client::new().post(url).header("x-mfa-apikey", KEY).header("x-mfa-apisecret", SECRET);

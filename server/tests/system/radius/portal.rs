@@ -2,8 +2,8 @@
 
 use std::net::SocketAddr;
 
-use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use serde_json::Value;
 use testkit::operator::Postern;
 use testkit::phone::Phone;

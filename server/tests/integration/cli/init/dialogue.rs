@@ -1,6 +1,6 @@
 //! `postern init` on a terminal.
 
-use postern::config::Mail;
+use postern_config::Mail;
 use testkit::smtp::{PASSWORD, USER};
 use testkit::terminal::Terminal;
 

@@ -11,7 +11,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use postern::config::{Config, ConfigSources};
+use postern_config::{Config, ConfigSources};
 use serde_json::Value;
 use testkit::process::Process;
 use testkit::smtp::{SmtpEncryption, SmtpServer};

@@ -1,6 +1,6 @@
 //! The three ways to terminate TLS.
 
-use postern::config::CertificateSource;
+use postern_config::CertificateSource;
 
 use super::{Installation, has_warning, succeed};
 

@@ -1,7 +1,7 @@
 //! Recovery codes and the data export, which are returned only in the response to the form POST.
 
-use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
+use postern_platform::SystemClock;
 use reqwest::{Method, header};
 use serde_json::{Value, json};
 use testkit::account::{ADA, Owner, forms, new_recovery_codes, pending_sign_in, signed_in, wait_for_emails};

@@ -131,7 +131,7 @@ async fn settings_page_shows_the_values_in_effect_under_their_names() {
     assert!(value("session.idle_timeout").contains("45"), "{rows:?}");
     assert!(value("smtp.url").contains(&app.mail.address.port().to_string()), "{rows:?}");
     for name in page.texts(".setting-list code") {
-        assert!(postern::config::SETTINGS.iter().any(|setting| setting.name == name), "{name} is no setting");
+        assert!(postern_config::SETTINGS.iter().any(|setting| setting.name == name), "{name} is no setting");
     }
 }
 

@@ -4,7 +4,6 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use postern::assets;
 use postern_app::branding::Branding;
 use postern_app::ui::Script;
 use postern_testing::MemoryStore;
@@ -15,7 +14,7 @@ use crate::http::web::headers::assert_headers;
 
 #[tokio::test]
 async fn every_module_import_is_served() {
-    let (_, assets) = assets::routes::<()>(&Branding::default());
+    let (_, assets) = postern_assets::routes::<()>(&Branding::default());
     let modules = || assets.scripts.iter().filter(|script| script.path.starts_with("/assets/modules."));
     let dir = modules().find_map(|script| script.path.strip_suffix(script.name)).expect("there are modules");
     assert_eq!(dir.len(), "/assets/modules.0123456789ab/".len(), "{dir}");
@@ -40,7 +39,7 @@ async fn every_module_import_is_served() {
 
 #[tokio::test]
 async fn javascript_modules_are_served_unmodified() {
-    let (_, assets) = assets::routes::<()>(&Branding::default());
+    let (_, assets) = postern_assets::routes::<()>(&Branding::default());
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), true).await.browser().await;
     let public = Path::new(env!("CARGO_MANIFEST_DIR")).join("../public");
     for Script { name, path, .. } in assets.scripts.iter().filter(|script| script.name.contains('/')) {
@@ -51,7 +50,7 @@ async fn javascript_modules_are_served_unmodified() {
 
 #[tokio::test]
 async fn vendored_module_is_served_with_its_licence() {
-    let (_, assets) = assets::routes::<()>(&Branding::default());
+    let (_, assets) = postern_assets::routes::<()>(&Branding::default());
     let licence_path =
         assets.script("qr/vendor/decode.js").expect("it is served").path.replace("decode.js", "LICENSE-MIT");
     let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), true).await.browser().await;

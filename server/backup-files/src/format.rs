@@ -1,0 +1,233 @@
+//! The format of a backup:
+//!
+//! 1. a line `postern backup 2`
+//! 2. a line of JSON: the [`Header`]
+//! 3. chunks: a length (4 bytes, big-endian) and that many bytes of MessagePack, a list of [`StoredValue`]s
+//! 4. the length 0
+//! 5. a length-prefixed SHA-256 hash of all preceding bytes, encrypted with the master key for integrity
+//!
+//! Records and log entries stay encrypted, so reading them requires the master key.
+
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Read as _};
+use std::path::Path;
+
+use postern_core::model::Timestamp;
+use postern_core::port::StoredValue;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+const MAGIC: &[u8] = b"postern backup 2\n";
+
+const MAX_HEADER_BYTES: u64 = 4_096;
+
+/// The metadata of a backup.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Header {
+    /// The Postern version that created the backup.
+    pub version: String,
+    /// The store's schema version.
+    pub store_version: u32,
+    /// The creation time in RFC 3339 format.
+    pub created: String,
+    /// The creation time in Unix milliseconds.
+    pub created_at: Timestamp,
+    /// The ID of the source store.
+    pub identity: String,
+    /// The number of the last included commit. `None` if the store has no journal.
+    pub position: Option<u64>,
+    /// Whether the backup was created by `postern backup --move`.
+    pub is_move: bool,
+}
+
+/// Writes a backup. Its methods return the bytes to append to the file.
+pub struct Encoder(Sha256);
+
+impl Encoder {
+    pub fn begin(header: &Header) -> (Self, Vec<u8>) {
+        let mut bytes = MAGIC.to_vec();
+        bytes.extend(serde_json::to_vec(header).unwrap_or_default());
+        bytes.push(b'\n');
+        (Self(Sha256::new_with_prefix(&bytes)), bytes)
+    }
+
+    pub fn values(&mut self, values: &[StoredValue]) -> Vec<u8> {
+        let bytes = frame(&encode(&values));
+        self.0.update(&bytes);
+        bytes
+    }
+
+    pub fn end(mut self, seal: impl FnOnce(&[u8; 32]) -> Vec<u8>) -> Vec<u8> {
+        let end = frame(&[]);
+        self.0.update(&end);
+        let hash: [u8; 32] = self.0.finalize().into();
+        [end, frame(&seal(&hash))].concat()
+    }
+}
+
+/// Encodes a value as MessagePack without field names, so renaming a field does not change the format.
+pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
+    // Numbers, strings and bytes always encode.
+    rmp_serde::to_vec(value).unwrap_or_default()
+}
+
+/// Adds a length prefix. A chunk is far smaller than 4 GiB, because a scan returns values in pages.
+pub(super) fn frame(bytes: &[u8]) -> Vec<u8> {
+    let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
+    [&length.to_be_bytes()[..], bytes].concat()
+}
+
+/// Error returned when a backup or journal file cannot be decoded.
+#[derive(Debug, thiserror::Error)]
+pub enum FormatError {
+    #[error("it is not a Postern backup, or has another format version")]
+    Unknown,
+    #[error("it is truncated or corrupt")]
+    Corrupt,
+    #[error(transparent)]
+    Io(io::Error),
+}
+
+impl From<io::Error> for FormatError {
+    fn from(error: io::Error) -> Self {
+        if error.kind() == io::ErrorKind::UnexpectedEof { Self::Corrupt } else { Self::Io(error) }
+    }
+}
+
+/// Reads the header of a backup without verifying the file.
+///
+/// # Errors
+///
+/// Fails if the input is unreadable, or does not begin with the header of a backup.
+pub fn read_header(path: &Path) -> Result<Header, FormatError> {
+    Decoder::begin(BufReader::new(File::open(path)?)).map(|(_, header)| header)
+}
+
+/// Reads a backup.
+pub struct Decoder<R> {
+    input: R,
+    hash: Sha256,
+}
+
+impl<R: BufRead> Decoder<R> {
+    /// # Errors
+    ///
+    /// Fails if the input is unreadable, or does not begin with the header of a backup.
+    pub fn begin(mut input: R) -> Result<(Self, Header), FormatError> {
+        let mut line = vec![0; MAGIC.len()];
+        input.read_exact(&mut line).map_err(|_| FormatError::Unknown)?;
+        if line != MAGIC {
+            return Err(FormatError::Unknown);
+        }
+        let mut header = Vec::new();
+        input.by_ref().take(MAX_HEADER_BYTES).read_until(b'\n', &mut header)?;
+        let hash = Sha256::new_with_prefix([line, header.clone()].concat());
+        let header = serde_json::from_slice(&header).map_err(|_| FormatError::Corrupt)?;
+        Ok((Self { input, hash }, header))
+    }
+
+    /// Returns the next values, or `None` at the end.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the input is unreadable, truncated or damaged.
+    pub fn next_values(&mut self) -> Result<Option<Vec<StoredValue>>, FormatError> {
+        let chunk = read_frame(&mut self.input)?;
+        self.hash.update(frame(&chunk));
+        if chunk.is_empty() {
+            return Ok(None);
+        }
+        rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Corrupt)
+    }
+
+    /// Returns the computed hash and the file's encrypted hash. Must be called after the last values.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the input is unreadable, truncated or damaged.
+    pub fn end(mut self) -> Result<([u8; 32], Vec<u8>), FormatError> {
+        let encrypted_hash = read_frame(&mut self.input)?;
+        if self.input.read(&mut [0])? > 0 {
+            return Err(FormatError::Corrupt);
+        }
+        Ok((self.hash.finalize().into(), encrypted_hash))
+    }
+}
+
+/// Reads a length-prefixed frame. Does not preallocate, because the length is untrusted.
+fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
+    let mut length = [0; 4];
+    input.read_exact(&mut length)?;
+    let length = u64::from(u32::from_be_bytes(length));
+    let mut bytes = Vec::new();
+    input.take(length).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 == length { Ok(bytes) } else { Err(FormatError::Corrupt) }
+}
+
+#[cfg(test)]
+mod tests {
+    use postern_core::port::{Content, Key, LoadedRecord, Revision};
+    use postern_core::rules::throttle::ThrottleState;
+
+    use super::*;
+
+    fn values() -> Vec<StoredValue> {
+        let at = Timestamp::from_secs(7);
+        let record = LoadedRecord { value: vec![0, 1, 255], revision: Revision(0) };
+        let contents = [
+            Content::Record(record.clone(), Some(at)),
+            Content::Record(record, None),
+            Content::Attempts(ThrottleState { failures: 3, not_before: at }, at),
+            Content::Log(vec![vec![2], vec![]], None),
+            Content::Sum(u64::MAX),
+        ];
+        let value = |(number, content)| StoredValue { key: Key::new("slot", number), content };
+        (0..).zip(contents).map(value).collect()
+    }
+
+    fn backup() -> (Vec<u8>, Header) {
+        let header = Header {
+            version: "1".to_owned(),
+            store_version: 2,
+            created: "2026-12-22T19:00:00Z".to_owned(),
+            created_at: Timestamp::from_secs(1_798_138_800),
+            identity: "ab".to_owned(),
+            position: Some(7),
+            is_move: false,
+        };
+        let (mut encoder, mut bytes) = Encoder::begin(&header);
+        bytes.extend(encoder.values(&values()));
+        bytes.extend(encoder.values(&values()));
+        bytes.extend(encoder.end(|hash| hash.to_vec()));
+        (bytes, header)
+    }
+
+    fn read(bytes: &[u8]) -> Result<Vec<StoredValue>, FormatError> {
+        let (mut decoder, _) = Decoder::begin(bytes)?;
+        let mut all = Vec::new();
+        while let Some(values) = decoder.next_values()? {
+            all.extend(values);
+        }
+        let (hash, encrypted_hash) = decoder.end()?;
+        if hash.as_slice() == encrypted_hash { Ok(all) } else { Err(FormatError::Corrupt) }
+    }
+
+    #[test]
+    fn backup_round_trips() {
+        let (bytes, header) = backup();
+        assert_eq!(Decoder::begin(&bytes[..]).expect("a backup").1, header);
+        assert_eq!(read(&bytes).expect("a backup"), [values(), values()].concat());
+    }
+
+    #[test]
+    fn corruption_or_truncation_at_any_offset_is_rejected() {
+        let (bytes, _) = backup();
+        for at in 0..bytes.len() {
+            assert!(read(&bytes[..at]).is_err(), "cut at {at}");
+            let mut changed = bytes.clone();
+            changed[at] ^= 1;
+            assert!(read(&changed).is_err(), "byte {at}");
+        }
+        assert!(read(&[bytes, vec![0]].concat()).is_err(), "one byte more");
+    }
+}

@@ -1,0 +1,20 @@
+//! Single-file backups. The embedded store and Redis share the format, so a backup can migrate data between them.
+//!
+//! A journal records what changes in the embedded store between backups, for point-in-time recovery.
+//!
+//! May use the configuration, the stores, and `postern-backup`, which decides what a backup contains. It reads vaults
+//! through a [`VaultReader`].
+
+mod bucket;
+mod export;
+mod files;
+mod format;
+mod journal;
+mod replay;
+mod schedule;
+
+pub use export::{BackupSource, Contents, Export, VaultReader, write_file};
+pub use files::{BackupFile, list_backups, newest_backup, parent_dir};
+pub use format::{Decoder, Encoder, Header, read_header};
+pub use replay::Replay;
+pub use schedule::BackupSchedule;

@@ -1,0 +1,48 @@
+//! `postern health`: a liveness check for container images without an HTTP client.
+
+use std::error::Error;
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::time::Duration;
+
+use anyhow::Context as _;
+use postern_config::Config;
+use rustls::AlertDescription;
+
+const TIMEOUT: Duration = Duration::from_secs(5);
+
+pub(super) async fn run(config: &Config) -> anyhow::Result<()> {
+    match probe(config).await {
+        // Report healthy, because a restart would interrupt the pending ACME order.
+        Err(error) if is_missing_certificate(&error) => Ok(()),
+        result => result.with_context(|| format!("the portal at {} does not respond", config.address)),
+    }
+}
+
+/// Returns whether the portal is running, but has no certificate yet.
+pub(super) async fn is_awaiting_certificate(config: &Config) -> bool {
+    probe(config).await.is_err_and(|error| is_missing_certificate(&error))
+}
+
+async fn probe(config: &Config) -> reqwest::Result<()> {
+    let mut address = config.address;
+    match address.ip() {
+        IpAddr::V4(Ipv4Addr::UNSPECIFIED) => address.set_ip(Ipv4Addr::LOCALHOST.into()),
+        IpAddr::V6(Ipv6Addr::UNSPECIFIED) => address.set_ip(Ipv6Addr::LOCALHOST.into()),
+        _ => {}
+    }
+    let scheme = if config.tls.is_some() { "https" } else { "http" };
+    // Skip certificate verification: the request is local, and the certificate names the public host.
+    let client = reqwest::Client::builder().no_proxy().timeout(TIMEOUT).tls_danger_accept_invalid_certs(true);
+    client.build()?.get(format!("{scheme}://{address}/healthz")).send().await?.error_for_status().map(drop)
+}
+
+/// Searches an error's causes for the alert that rustls sends when it has no certificate.
+fn is_missing_certificate(error: &(dyn Error + 'static)) -> bool {
+    // `io::Error::source` skips the error that it wraps.
+    if let Some(wrapped) = error.downcast_ref::<io::Error>().and_then(io::Error::get_ref) {
+        return is_missing_certificate(wrapped);
+    }
+    matches!(error.downcast_ref(), Some(rustls::Error::AlertReceived(AlertDescription::AccessDenied)))
+        || error.source().is_some_and(is_missing_certificate)
+}

@@ -1,0 +1,151 @@
+//! Writes the secrets and then the configuration. Each file appears completely or not at all, and only the
+//! configuration marks a directory as set up, so the command can be repeated after a crash.
+
+use std::fs::{self, DirBuilder, File, OpenOptions, Permissions};
+use std::io::{self, ErrorKind, Write as _};
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _, PermissionsExt as _, fchown};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Result};
+use postern_config::{Config, ConfigSources, SETTINGS, Secrecy};
+use postern_core::model::Secret;
+
+use super::draft::{Draft, path_text};
+use super::layout::Layout;
+use super::master_key;
+use super::render::render;
+
+const TEMPORARY_FILE: &str = ".postern-init";
+
+/// The owner and the mode of a file. `None` keeps the current user or group.
+#[derive(Clone, Copy)]
+struct Access {
+    user: Option<u32>,
+    group: Option<u32>,
+    mode: u32,
+}
+
+impl Access {
+    const PRIVATE: Self = Self { user: None, group: None, mode: 0o600 };
+
+    fn of_secrets(layout: &Layout) -> Self {
+        let Some(user) = &layout.service_user else { return Self::PRIVATE };
+        Self { user: Some(user.uid.as_raw()), group: Some(user.gid.as_raw()), mode: 0o600 }
+    }
+
+    /// The configuration stays with root, because `postern-admin` acts on it as root.
+    fn of_config(layout: &Layout) -> Self {
+        let Some(user) = &layout.service_user else { return Self::PRIVATE };
+        Self { user: None, group: Some(user.gid.as_raw()), mode: 0o640 }
+    }
+
+    fn apply(self, file: &File) -> io::Result<()> {
+        fchown(file, self.user, self.group)?;
+        file.set_permissions(Permissions::from_mode(self.mode))
+    }
+}
+
+pub(super) fn write(draft: &Draft, layout: &Layout) -> Result<()> {
+    let context = || format!("cannot set up {}", layout.dir.display());
+    let directory = open_directory(layout).with_context(context)?;
+    // Another run may have finished while this one was asking.
+    layout.check_unconfigured()?;
+    let public = write_secrets(draft, layout).with_context(context)?;
+    directory.sync_all().with_context(context)?;
+    write_config(&public, layout).with_context(context)?;
+    directory.sync_all().with_context(context)
+}
+
+/// Creates the directory, and locks it until the result is dropped.
+fn open_directory(layout: &Layout) -> io::Result<File> {
+    let is_new = !layout.dir.exists();
+    DirBuilder::new().recursive(true).mode(0o700).create(&layout.dir)?;
+    let directory = File::open(&layout.dir)?;
+    if is_new && layout.service_user.is_some() {
+        directory.set_permissions(Permissions::from_mode(0o755))?;
+    }
+    directory.lock()?;
+    Ok(directory)
+}
+
+/// Writes each secret to its own file. Returns the settings with these files in place of the secrets.
+fn write_secrets(draft: &Draft, layout: &Layout) -> Result<Draft> {
+    let mut public = Draft::default();
+    for (setting, text) in draft.iter().filter(|(setting, _)| setting.secrecy == Secrecy::Public) {
+        public.set(&setting.name, text);
+    }
+    for setting in SETTINGS.iter() {
+        let Some(name) = &setting.file_for else { continue };
+        let Some(secret) = draft.get(name) else { continue };
+        let path = if name == master_key::SETTING {
+            write_master_key(secret, layout)?
+        } else {
+            let path = layout.dir.join(name.replace(['.', '_'], "-"));
+            TemporaryFile::write(layout, secret, Access::of_secrets(layout))?.rename(&path)?;
+            path
+        };
+        public.set(&setting.name, path_text(&path)?);
+    }
+    Ok(public)
+}
+
+/// Returns the path of the key. A file that already holds it only gets the right owner and mode.
+fn write_master_key(keys: &str, layout: &Layout) -> Result<PathBuf> {
+    let path = layout.master_key_path();
+    let access = Access::of_secrets(layout);
+    match TemporaryFile::write(layout, keys, access)?.link(&path) {
+        Err(error) if error.kind() == ErrorKind::AlreadyExists => {
+            master_key::check_stored(&path, keys)?;
+            if path.is_symlink() {
+                layout.check_readable(&path)?;
+            } else {
+                access.apply(&File::open(&path)?)?;
+            }
+        }
+        result => result?,
+    }
+    Ok(path)
+}
+
+fn write_config(public: &Draft, layout: &Layout) -> Result<()> {
+    let file = TemporaryFile::write(layout, &render(public), Access::of_config(layout))?;
+    Config::load(&ConfigSources { file: Some(file.0.clone()), ..ConfigSources::default() })?;
+    Ok(file.link(&layout.config_path())?)
+}
+
+/// A complete file under a temporary name, which is removed on drop. The directory must be locked.
+struct TemporaryFile(PathBuf);
+
+impl TemporaryFile {
+    /// Writes `text` and a line break.
+    fn write(layout: &Layout, text: &str, access: Access) -> io::Result<Self> {
+        let temporary = Self(layout.dir.join(TEMPORARY_FILE));
+        // A crash may have left it behind, even as a second name of the master key.
+        match fs::remove_file(&temporary.0) {
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
+            _ => {}
+        }
+        let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temporary.0)?;
+        file.write_all(Secret::new(format!("{text}\n")).expose().as_bytes())?;
+        access.apply(&file)?;
+        file.sync_all()?;
+        Ok(temporary)
+    }
+
+    /// Gives the file its name, replacing any file with that name.
+    fn rename(self, path: &Path) -> io::Result<()> {
+        fs::rename(&self.0, path)
+    }
+
+    /// Gives the file its name. Fails if the name is taken.
+    fn link(self, path: &Path) -> io::Result<()> {
+        fs::hard_link(&self.0, path)
+    }
+}
+
+impl Drop for TemporaryFile {
+    fn drop(&mut self) {
+        // Fails if the file was renamed.
+        let _ = fs::remove_file(&self.0);
+    }
+}

@@ -1,0 +1,124 @@
+//! The mail server and the sender, tested with a real connection.
+
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use lettre::Address;
+use lettre::message::Mailbox;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use postern_config::{Config, Mail, is_loopback_host};
+use postern_core::model::Secret;
+use postern_core::port::DeliveryError;
+use postern_mail::{Smtp, Transport as _};
+use url::Url;
+
+use super::draft::Draft;
+use super::prompt;
+
+/// The port for implicit TLS (RFC 8314 §7.3).
+const SUBMISSIONS_PORT: u16 = 465;
+
+/// Asks for the missing mail settings until the server accepts the login and the sender. Sends no email.
+pub(super) async fn configure(draft: &mut Draft, domain: &str) -> Result<()> {
+    if draft.has("smtp.url") {
+        ask_sender(draft, domain, None)?;
+        return probe(draft).await.context("cannot send emails (--smtp-url, --mail-from)");
+    }
+    let mut server = format!("smtp.{domain}:587");
+    loop {
+        let mut attempt = draft.clone();
+        let mut url;
+        (server, url) = prompt::ask("Mail server", Some(&server), |text| Ok((text.to_owned(), server_url(text)?)))?;
+        let user = ask_login(&mut url)?;
+        attempt.set("smtp.url", url.as_str());
+        ask_sender(&mut attempt, domain, user.as_deref())?;
+        eprintln!("Connecting to the mail server...");
+        match probe(&attempt).await {
+            Ok(()) => {
+                *draft = attempt;
+                return Ok(());
+            }
+            Err(error) => prompt::show_error(&error),
+        }
+    }
+}
+
+/// Converts `host` or `host:port` to an SMTP URL, with TLS unless the server is this machine. A URL is kept as it is.
+fn server_url(text: &str) -> Result<Url> {
+    let parse = |url: &str| Url::parse(url).ok().filter(Url::has_host).context("expected host or host:port");
+    if text.contains("://") {
+        return parse(text);
+    }
+    let plain = parse(&format!("smtp://{text}"))?;
+    ensure!(plain.username().is_empty() && plain.path().is_empty(), "expected host or host:port");
+    if plain.port() == Some(SUBMISSIONS_PORT) {
+        parse(&format!("smtps://{text}"))
+    } else if is_loopback_host(plain.host_str().unwrap_or_default().trim_matches(['[', ']'])) {
+        Ok(plain)
+    } else {
+        parse(&format!("smtp://{text}?tls=required"))
+    }
+}
+
+/// Asks for the user name and the password, and adds them to `url`. Returns the user name, if there is one.
+fn ask_login(url: &mut Url) -> Result<Option<String>> {
+    let user = prompt::read_answer("User name (empty for none)", None)?;
+    if user.is_empty() {
+        return Ok(None);
+    }
+    let password = Secret::new(rpassword::prompt_password("Password: ")?);
+    set_login(url, &user, password.expose())?;
+    Ok(Some(user))
+}
+
+fn set_login(url: &mut Url, user: &str, password: &str) -> Result<()> {
+    // The setters do not encode a percent sign.
+    let encode = |text| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
+    url.set_username(&encode(user))
+        .and_then(|()| url.set_password(Some(&encode(password))))
+        .map_err(|()| anyhow!("the address of the mail server cannot have a login"))
+}
+
+/// Suggests the user name if it is an address, because many providers accept no other sender.
+fn ask_sender(draft: &mut Draft, domain: &str, user: Option<&str>) -> Result<()> {
+    let address = user.and_then(|user| user.parse().ok()).or_else(|| Address::new("mfa", domain).ok());
+    let name = draft.get("portal.name").map(str::to_owned);
+    let default = address.map(|address| Mailbox::new(name, address).to_string());
+    draft.ask("mail.from", "Sender", default.as_deref())
+}
+
+async fn probe(draft: &Draft) -> Result<()> {
+    let Mail::Smtp(settings) = Config::mail(&draft.sources())? else { bail!("smtp.url is not set") };
+    Smtp::new(&settings)?.probe().await.map_err(|error| match error {
+        // The prefixes are about the queue: a mistyped host is no "temporary failure", nor a password a "sender".
+        DeliveryError::Transient(reason) | DeliveryError::SenderRefused(reason) => anyhow!(reason),
+        error => error.into(),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn server_gets_tls_unless_it_is_this_machine() {
+        for (text, url) in [
+            ("mail.example.org", "smtp://mail.example.org?tls=required"),
+            ("mail.example.org:25", "smtp://mail.example.org:25?tls=required"),
+            ("mail.example.org:465", "smtps://mail.example.org:465"),
+            ("smtps://mail.example.org:2465", "smtps://mail.example.org:2465"),
+            ("localhost", "smtp://localhost"),
+            ("[::1]:1025", "smtp://[::1]:1025"),
+        ] {
+            assert_eq!(server_url(text).expect(text).as_str(), url);
+        }
+        for text in ["mail.example.org:smtp", "ada@mail.example.org", "mail.example.org/path", "mail example"] {
+            server_url(text).expect_err(text);
+        }
+    }
+
+    #[test]
+    fn login_is_percent_encoded() {
+        let mut url = server_url("localhost").expect("a server");
+        set_login(&mut url, "ada@example", "100%41 /#").expect("a login");
+        assert_eq!(url.as_str(), "smtp://ada%40example:100%2541%20%2F%23@localhost");
+    }
+}

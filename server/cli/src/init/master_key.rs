@@ -1,0 +1,64 @@
+//! Chooses the master key. An existing key is never replaced, and existing data never gets a new one.
+
+use std::fs;
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Result, bail, ensure};
+use postern_backup_files::newest_backup;
+use postern_config::{new_master_key, parse_master_keys};
+use postern_core::model::Secret;
+use postern_platform::SystemEntropy;
+use postern_store::{EmbeddedStore, marker_path};
+
+use super::draft::Draft;
+use super::layout::Layout;
+
+pub(super) const SETTING: &str = "master_key";
+
+/// Sets the key that was given, the one in the directory, or a new one. Returns whether it is new.
+pub(super) fn choose(draft: &mut Draft, layout: &Layout) -> Result<bool> {
+    let path = layout.master_key_path();
+    match (draft.get(SETTING), read(&path)?) {
+        (Some(given), Some(_)) => check_stored(&path, given)?,
+        (Some(_), None) => {}
+        (None, Some(stored)) => draft.set(SETTING, stored.expose().trim()),
+        (None, None) => {
+            if let Some(data) = existing_data(draft) {
+                bail!(
+                    "{} belongs to an earlier installation; pass its key with --master-key-file, or move the data away",
+                    data.display()
+                );
+            }
+            draft.set(SETTING, new_master_key(&SystemEntropy).expose());
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Fails unless the file at `path` holds `keys`.
+pub(super) fn check_stored(path: &Path, keys: &str) -> Result<()> {
+    let is_same = read(path)?.is_some_and(|stored| parse_master_keys(stored.expose()) == parse_master_keys(keys));
+    ensure!(is_same, "{} holds another master key, which is never overwritten", path.display());
+    Ok(())
+}
+
+/// Returns the text of a key file, or `None` if there is none. Fails if it is unreadable or malformed.
+fn read(path: &Path) -> Result<Option<Secret<String>>> {
+    let context = || format!("master key in {}", path.display());
+    let text = match fs::read_to_string(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => return Ok(None),
+        result => Secret::new(result.with_context(context)?),
+    };
+    parse_master_keys(text.expose()).map_err(anyhow::Error::msg).with_context(context)?;
+    Ok(Some(text))
+}
+
+/// Returns a store, a backup or a generated key that a new key would make useless. Redis is checked by opening it.
+fn existing_data(draft: &Draft) -> Option<PathBuf> {
+    let data_dir = Path::new(draft.get("data_dir")?);
+    let files = [EmbeddedStore::path_in(data_dir), marker_path(data_dir), data_dir.join("master.key")];
+    let backup_dir = Path::new(draft.get("backup.dir")?);
+    files.into_iter().find(|file| file.exists()).or_else(|| newest_backup(backup_dir).map(|_| backup_dir.to_owned()))
+}

@@ -1,0 +1,143 @@
+//! `postern init`: asks for the settings of a new installation, tests them, and writes the configuration.
+//!
+//! The answers are collected in a [`Draft`], which the configuration loader validates. Nothing is written until all of
+//! them have passed.
+
+mod draft;
+mod files;
+mod layout;
+mod mail;
+mod master_key;
+mod organisation;
+mod prompt;
+mod render;
+mod report;
+mod tls;
+
+use std::path::PathBuf;
+
+use anyhow::{Context as _, Result, ensure};
+use clap::Args;
+use postern_config::ConfigSources;
+use postern_platform::telemetry::format_error_chain;
+use serde_json::json;
+use tokio::signal::unix::{SignalKind, signal};
+
+use self::draft::Draft;
+use self::layout::Layout;
+use self::report::Report;
+use self::tls::Termination;
+use super::{check, examples};
+use crate::output::outln;
+
+/// Who can do what in a new installation, unless a flag says otherwise.
+const CLOSED_DEFAULTS: [(&str, &str); 6] = [
+    ("sign_up", "closed"),
+    ("require_second_factor", "true"),
+    ("features.walkthrough", "off"),
+    ("features.vault", "accounts"),
+    ("features.quorum", "accounts"),
+    ("features.clients", "accounts"),
+];
+
+/// The exit status that shells report after `SIGINT`.
+const INTERRUPTED: i32 = 130;
+
+#[derive(Debug, Args)]
+pub struct InitArgs {
+    /// The organisation's name, shown on pages and in emails
+    #[arg(long)]
+    name: Option<String>,
+    /// The domain of its email addresses and applications
+    #[arg(long)]
+    domain: Option<String>,
+    /// What terminates TLS [default without a terminal: proxy]
+    #[arg(long, value_name = "METHOD")]
+    tls: Option<Termination>,
+    /// The folder for postern.toml and the secrets [default: /etc/postern if Postern is installed as a service,
+    /// otherwise the current folder]
+    #[arg(long, value_name = "FOLDER")]
+    dir: Option<PathBuf>,
+    /// Prints JSON
+    #[arg(long)]
+    json: bool,
+}
+
+/// Returns the end of the command's help.
+pub(super) fn after_help() -> String {
+    let text = "On a terminal, it asks for what is missing. Without one, it needs --name, --domain, --public-origin, \
+                --smtp-url (or --smtp-url-file) and --mail-from. Every other setting that you pass is also written to \
+                the configuration, such as --tls-acme-contact, --tls-certificate-file or --trusted-proxies.";
+    format!("{text}\n\n{}", examples(&["init", "init --name Example --domain example.org --tls proxy"]))
+}
+
+/// Sets up an installation, and prints what to do next.
+pub(super) fn run(args: &InitArgs, sources: &ConfigSources) -> Result<()> {
+    postern_platform::prepare_tls();
+    postern_store::install_panic_hook();
+    let result = tokio::runtime::Runtime::new()?.block_on(initialise(args, sources));
+    match &result {
+        Ok(report) if args.json => outln!("{}", json!(report)),
+        Ok(report) => report.print(),
+        Err(error) if args.json => outln!("{}", json!({ "error": format_error_chain(&**error) })),
+        Err(_) => {}
+    }
+    result.map(drop)
+}
+
+async fn initialise(args: &InitArgs, sources: &ConfigSources) -> Result<Report> {
+    exit_on_interrupt()?;
+    let layout = Layout::choose(args.dir.as_deref(), sources)?;
+    layout.check_unconfigured()?;
+    let mut draft = Draft::from_sources(sources)?;
+    layout.set_directories(&mut draft)?;
+    let is_master_key_new = master_key::choose(&mut draft, &layout)?;
+    if !prompt::is_interactive() {
+        check_required_flags(args, &draft)?;
+    }
+
+    organisation::set_name(&mut draft, args.name.as_deref())?;
+    let domain = organisation::set_domain(&mut draft, args.domain.as_deref())?;
+    let origin = organisation::set_origin(&mut draft, &domain)?;
+    mail::configure(&mut draft, &domain).await?;
+    let termination = tls::choose(&draft, args.tls, &origin)?;
+    tls::configure(&mut draft, termination, &origin, &layout)?;
+    for (name, value) in CLOSED_DEFAULTS {
+        draft.set_default(name, value);
+    }
+
+    let config = draft.load()?;
+    layout.check_files_are_readable(&draft)?;
+    let store = check::probe_store(&config).await;
+    store.context("cannot use the store (--data-dir, --redis-url, --master-key-file)")?;
+    let warnings = report::warnings(&config, &layout, sources).await;
+    files::write(&draft, &layout)?;
+    Ok(Report::new(&config, &layout, termination, is_master_key_new, warnings))
+}
+
+/// Makes Ctrl+C work in a container, whose first process ignores the signals that it has no handler for.
+fn exit_on_interrupt() -> Result<()> {
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    tokio::spawn(async move {
+        if interrupt.recv().await.is_some() {
+            // Ends the line of the question.
+            eprintln!();
+            std::process::exit(INTERRUPTED);
+        }
+    });
+    Ok(())
+}
+
+/// Names all missing flags at once.
+fn check_required_flags(args: &InitArgs, draft: &Draft) -> Result<()> {
+    let flags = [
+        ("--name", args.name.is_some() || draft.has("portal.name")),
+        ("--domain", args.domain.is_some()),
+        ("--public-origin", draft.has("public_origin")),
+        ("--smtp-url", draft.has("smtp.url")),
+        ("--mail-from", draft.has("mail.from")),
+    ];
+    let missing: Vec<_> = flags.into_iter().filter(|(_, is_given)| !is_given).map(|(flag, _)| flag).collect();
+    ensure!(missing.is_empty(), "missing {}; there is no terminal to ask on", missing.join(", "));
+    Ok(())
+}

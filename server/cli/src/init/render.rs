@@ -1,0 +1,55 @@
+//! Formats `postern.toml`.
+
+use postern_config::Setting;
+use toml::Value;
+
+use super::draft::Draft;
+
+const HEADER: &str = "\
+# Postern's configuration. `postern serve --help` lists all settings. Restart Postern after a change.
+# Add settings as dotted keys, such as `session.idle_timeout = \"8h\"`, without [section] headers.";
+
+/// The paragraphs of the file: a comment, and the beginnings of the names below it. The first match counts.
+const PARAGRAPHS: [(&str, &[&str]); 9] = [
+    ("Shown on pages, in emails and in authenticator apps.", &["portal."]),
+    ("Passkeys and security keys are bound to this host, and stop working if it changes.", &["public_origin"]),
+    ("Where Postern listens, and what terminates TLS.", &["address", "trusted_proxies", "tls."]),
+    ("The file has the URL of the mail server, including its password.", &["smtp.", "mail."]),
+    (
+        "Who can have an account, and what it can use. With \"closed\", people need an invitation.",
+        &["sign_up", "require_second_factor", "accounts.", "features."],
+    ),
+    ("The gate can protect applications in these domains.", &["gate."]),
+    ("Encrypts the store and its backups. Keep a copy, separately from the backups.", &["master_key"]),
+    ("The store and its backups. Copy the backups to another machine.", &["data_dir", "redis.", "backup."]),
+    ("Other settings.", &[""]),
+];
+
+/// Returns the file without its final line break. `draft` must not contain secrets.
+pub(super) fn render(draft: &Draft) -> String {
+    let mut remaining: Vec<_> = draft.iter().collect();
+    let mut paragraphs = vec![HEADER.to_owned()];
+    for (comment, prefixes) in PARAGRAPHS {
+        let lines: Vec<_> = remaining
+            .extract_if(.., |(setting, _)| prefixes.iter().any(|prefix| setting.name.starts_with(prefix)))
+            .map(|(setting, text)| format!("{} = {}", setting.name, to_value(setting, text)))
+            .collect();
+        if !lines.is_empty() {
+            paragraphs.push(format!("# {comment}\n{}", lines.join("\n")));
+        }
+    }
+    paragraphs.join("\n\n")
+}
+
+/// Every setting accepts a string, but lists and booleans are clearer in their own syntax.
+fn to_value(setting: &Setting, text: &str) -> Value {
+    let is_boolean = setting.is_boolean || matches!(setting.default, Some("true" | "false"));
+    match text.parse() {
+        Ok(value) if is_boolean => Value::Boolean(value),
+        // A list with a default, such as `sign_up`, may be a keyword instead.
+        _ if setting.is_list && setting.default.is_none() => {
+            Value::Array(text.split(',').map(|item| item.trim().into()).collect())
+        }
+        _ => text.into(),
+    }
+}

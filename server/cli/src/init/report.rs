@@ -1,0 +1,125 @@
+//! The result of the command: what it wrote, what may not work yet, and what to do next.
+
+use std::net::{Ipv4Addr, SocketAddr};
+use std::path::PathBuf;
+
+use postern_config::{Config, ConfigSources, SETTINGS, Secrecy, Setting};
+use postern_listener::bind;
+use serde::Serialize;
+use tokio::net::lookup_host;
+
+use super::layout::Layout;
+use super::tls::Termination;
+use crate::output::outln;
+use crate::quote_for_shell;
+
+#[derive(Serialize)]
+pub(super) struct Report {
+    config_file: PathBuf,
+    master_key_file: PathBuf,
+    is_master_key_new: bool,
+    public_origin: String,
+    address: SocketAddr,
+    tls: Termination,
+    /// The URL that the reverse proxy must forward to, if one is needed.
+    proxy_target: Option<String>,
+    warnings: Vec<String>,
+    /// Starts Postern, then prints the set-up link.
+    next_commands: [String; 2],
+}
+
+impl Report {
+    pub fn new(
+        config: &Config,
+        layout: &Layout,
+        tls: Termination,
+        is_master_key_new: bool,
+        warnings: Vec<String>,
+    ) -> Self {
+        let mut target = config.address;
+        if target.ip().is_unspecified() {
+            target.set_ip(Ipv4Addr::LOCALHOST.into());
+        }
+        Self {
+            config_file: layout.config_path(),
+            master_key_file: layout.master_key_path(),
+            is_master_key_new,
+            public_origin: config.public_origin.to_string(),
+            address: config.address,
+            tls,
+            proxy_target: needs_proxy(config).then(|| format!("http://{target}")),
+            warnings,
+            next_commands: next_commands(layout),
+        }
+    }
+
+    pub fn print(&self) {
+        for warning in &self.warnings {
+            eprintln!("postern: warning: {warning}");
+        }
+        outln!("\nWrote {}.\n", self.config_file.display());
+        let age = if self.is_master_key_new { "new" } else { "existing" };
+        outln!("The {age} master key is in {}.", self.master_key_file.display());
+        outln!("Keep a copy in a safe place, separately from your backups. Without it, all data is lost.\n");
+        if let Some(target) = &self.proxy_target {
+            outln!("Your reverse proxy must forward {} to {target},", self.public_origin);
+            outln!("keep the Host header, and set X-Forwarded-For.\n");
+        }
+        let [start, setup_link] = &self.next_commands;
+        outln!("Next, start Postern and get the link that creates the first administrator:\n");
+        outln!("  {start}\n  {setup_link}");
+    }
+}
+
+fn needs_proxy(config: &Config) -> bool {
+    config.public_origin.is_https() && config.tls.is_none()
+}
+
+fn next_commands(layout: &Layout) -> [String; 2] {
+    // The image runs Postern as the first process.
+    let is_container = std::process::id() == 1;
+    if layout.service_user.is_some() {
+        ["sudo systemctl start postern", "sudo postern-admin setup-link"].map(str::to_owned)
+    } else if is_container {
+        ["docker compose up --detach --wait", "docker compose exec postern postern setup-link"].map(str::to_owned)
+    } else {
+        let file = quote_for_shell(&layout.config_path().display().to_string());
+        ["serve", "setup-link  # in a second terminal"].map(|command| format!("postern --config {file} {command}"))
+    }
+}
+
+/// Returns the problems that the operator can fix later without changing an answer.
+pub(super) async fn warnings(config: &Config, layout: &Layout, sources: &ConfigSources) -> Vec<String> {
+    let mut warnings = network_warnings(config).await;
+    if let Some(backup) = config.backup.as_ref().filter(|backup| layout.is_read_only(&backup.dir)) {
+        let dir = backup.dir.display();
+        warnings.push(format!("give {dir} to the user postern, and add ReadWritePaths={dir} to the service"));
+    }
+    for variable in SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).map(Setting::variable) {
+        if sources.variables.iter().any(|(name, value)| *name == variable && !value.trim().is_empty()) {
+            warnings.push(format!("{variable} is now in a file; unset it, because Postern refuses to have both"));
+        }
+    }
+    warnings
+}
+
+async fn network_warnings(config: &Config) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let origin = &config.public_origin;
+    if !origin.is_loopback() && lookup_host((origin.host(), origin.port())).await.is_err() {
+        warnings.push(format!("{} does not resolve; add a DNS record for it", origin.host()));
+    }
+    let redirect = config.tls.as_ref().and_then(|tls| tls.redirect);
+    for (setting, address) in [("address", Some(config.address)), ("tls.redirect_address", redirect)] {
+        if let Some(address) = address
+            && let Err(error) = bind(setting, address).await
+        {
+            warnings.push(error.to_string());
+        }
+    }
+    let trusts_only_this_machine = config.trusted_proxies.iter().all(|network| network.addr().is_loopback());
+    if needs_proxy(config) && !config.address.ip().is_loopback() && trusts_only_this_machine {
+        warnings.push("unless the reverse proxy connects over loopback, add its address to trusted_proxies".to_owned());
+    }
+    warnings
+}

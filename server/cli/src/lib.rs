@@ -1,0 +1,398 @@
+//! The command line. A new command is a variant of `Command`; settings get their flags from [`SETTINGS`].
+//!
+//! May use the adapters in `server/`, and the services of `postern-admin`, `postern-backup`, `postern-quorum` and the
+//! crates below them. It reaches the assembled portal through [`Portal`], so that it depends on neither the console,
+//! the vault nor the demo.
+
+mod check;
+mod dev_cert;
+mod doctor;
+mod health;
+mod init;
+mod operator;
+mod output;
+mod password;
+mod portal;
+mod progress;
+mod quorum;
+mod restore;
+mod service;
+mod startup;
+mod upgrade;
+
+use std::ffi::OsString;
+use std::io::{self, IsTerminal as _};
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+use anyhow::{Result, anyhow};
+use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
+use clap_complete::Shell;
+use postern_config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting};
+use postern_core::model::{EmailAddress, Language};
+use postern_core::port::Clock as _;
+use postern_platform::telemetry::{Logger, format_error_chain};
+use postern_platform::{SystemClock, SystemEntropy, process};
+
+use self::output::outln;
+use dev_cert::DevCertArgs;
+use doctor::DoctorArgs;
+use init::InitArgs;
+pub use operator::listen_for_commands;
+use operator::{
+    AccountsArgs, AppsArgs, AuditArgs, ClientsArgs, DirectoryArgs, GateArgs, GroupsArgs, InvitationsArgs, Request,
+    TokensArgs,
+};
+pub use portal::{OperatorServices, Portal};
+use quorum::QuorumArgs;
+use restore::RestoreArgs;
+pub use service::operator_program;
+pub use startup::{describe_store, startup_summary};
+
+/// The version of Postern, including the commit in a release build.
+const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));
+
+#[derive(Parser)]
+#[command(
+    name = "postern",
+    version = VERSION,
+    about = "A self-hosted portal for multi-factor authentication.",
+    after_help = examples(&["serve --address 127.0.0.1:8080"])
+        + "\n\nEvery command accepts the settings that `postern serve --help` lists."
+)]
+struct CommandLine {
+    #[arg(
+        long,
+        value_name = "FILE",
+        global = true,
+        help = format!("Config file [env: {FILE_VARIABLE}] [default: {DEFAULT_FILE}]")
+    )]
+    config: Option<PathBuf>,
+    #[command(subcommand)]
+    command: Option<Command>,
+}
+
+#[derive(Debug, Subcommand)]
+enum Command {
+    /// Runs the portal (the default command)
+    Serve,
+    /// Creates the configuration and the master key
+    #[command(after_help = init::after_help())]
+    Init(InitArgs),
+    /// Validates the configuration and prints the effective settings
+    #[command(after_help = examples(&["check-config --connect"]))]
+    CheckConfig {
+        /// Also tests the connections to the store and the mail server
+        #[arg(long)]
+        connect: bool,
+    },
+    /// Diagnoses the installation and suggests fixes
+    #[command(after_help = examples(&["doctor --from-proxy --ntp pool.ntp.org"]))]
+    Doctor(DoctorArgs),
+    /// Sends a test email
+    #[command(after_help = examples(&["send-test-email ada@example.org"]))]
+    SendTestEmail {
+        /// The recipient's email address
+        #[arg(value_name = "ADDRESS")]
+        to: EmailAddress,
+        /// The language of the email, such as en or de
+        #[arg(long, default_value = "en")]
+        language: Language,
+    },
+    /// Prints a link that creates the first administrator
+    #[command(after_help = examples(&["setup-link"]))]
+    SetupLink {
+        /// Prints JSON
+        #[arg(long)]
+        json: bool,
+    },
+    /// Manages accounts, their groups and their roles
+    #[command(after_help = examples(&["accounts why ada@example.org"]))]
+    Accounts(AccountsArgs),
+    /// Creates, renames and deletes groups
+    #[command(after_help = examples(&["groups create staff"]))]
+    Groups(GroupsArgs),
+    /// Lists, resends and revokes invitations
+    #[command(after_help = examples(&["invitations list"]))]
+    Invitations(InvitationsArgs),
+    /// Syncs people and groups from LDAP or Active Directory
+    #[command(after_help = examples(&["directory sync --dry-run"]))]
+    Directory(DirectoryArgs),
+    /// Imports and assigns hardware tokens
+    #[command(after_help = examples(&["tokens import delivery.pskc"]))]
+    Tokens(TokensArgs),
+    /// Manages applications and who may open them
+    #[command(after_help = examples(&["apps add Wiki --redirect-uri https://wiki.example.org/callback"]))]
+    Apps(AppsArgs),
+    /// Exports and verifies the audit log
+    #[command(after_help = examples(&["audit export --account ada"]))]
+    Audit(AuditArgs),
+    /// Explains the decisions of the gate
+    #[command(after_help = examples(&["gate check ada https://wiki.example.org/"]))]
+    Gate(GateArgs),
+    /// Manages API keys, and imports or exports their users
+    #[command(after_help = examples(&["clients create ops@shop.example"]))]
+    Clients(ClientsArgs),
+    /// Shares a TOTP secret among several custodians
+    #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3"]))]
+    Quorum(QuorumArgs),
+    /// Writes an online backup of the store
+    #[command(after_help = examples(&["backup /var/backups/postern"]))]
+    Backup {
+        /// A new file, or a folder in which to create a timestamped file
+        #[arg(value_name = "FILE | FOLDER")]
+        target: PathBuf,
+        /// Also marks the store as moved, which prevents its further use (stop the portal first)
+        #[arg(long = "move")]
+        moves: bool,
+    },
+    /// Restores a backup and its journal (stop the portal first)
+    #[command(after_help = examples(&["restore --check /var/backups/postern", "restore --replace /var/backups/postern"]))]
+    Restore(RestoreArgs),
+    /// Checks whether the store needs an upgrade
+    #[command(after_help = examples(&["upgrade"]))]
+    Upgrade {
+        /// Prints JSON
+        #[arg(long)]
+        json: bool,
+    },
+    /// Re-encrypts all records with the newest master key
+    #[command(after_help = examples(&["rotate-keys"]))]
+    RotateKeys {
+        /// Retires the older keys immediately, for example after a leak. Sessions and emailed links that use them stop working
+        #[arg(long)]
+        drop_old: bool,
+        /// Prints JSON
+        #[arg(long)]
+        json: bool,
+    },
+    /// Hashes a password for admin.password_hash
+    #[command(after_help = examples(&["hash-password"]))]
+    HashPassword,
+    /// Checks that the portal is running
+    #[command(after_help = examples(&["health"]))]
+    Health,
+    /// Creates a TLS certificate for development
+    #[command(after_help = examples(&["dev-cert data/dev-cert --host postern.localhost"]))]
+    DevCert(DevCertArgs),
+    /// Generates man pages
+    #[command(after_help = examples(&["man /usr/local/share/man/man1"]))]
+    Man {
+        /// The output folder
+        #[arg(value_name = "FOLDER")]
+        folder: PathBuf,
+    },
+    /// Prints shell completions
+    #[command(after_help = examples(&["completions bash"]))]
+    Completions {
+        /// The target shell
+        #[arg(value_name = "SHELL")]
+        shell: Shell,
+    },
+}
+
+/// A parsed command line.
+pub struct Invocation {
+    command: Command,
+    pub sources: ConfigSources,
+}
+
+/// Parses the process arguments and runs the selected command.
+pub fn main(portal: &dyn Portal) -> ExitCode {
+    // Do this first, because any command may hold secrets in memory.
+    if let Err(error) = process::disable_core_dumps() {
+        eprintln!("postern: warning: cannot disable core dumps: {error}");
+    }
+    if let Err(error) = run(portal, parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
+        eprintln!("postern: {}", format_error_chain(&*error));
+        return ExitCode::FAILURE;
+    }
+    ExitCode::SUCCESS
+}
+
+fn run(portal: &dyn Portal, Invocation { command, sources }: Invocation) -> Result<()> {
+    // These commands work without a valid configuration.
+    match command {
+        Command::Quorum(args) => quorum::run(&args, &sources)?,
+        Command::Init(args) => init::run(&args, &sources)?,
+        Command::HashPassword => password::run()?,
+        Command::DevCert(args) => dev_cert::run(&args)?,
+        Command::Man { folder } => {
+            std::fs::create_dir_all(&folder)?;
+            clap_mangen::generate_to(definition(), folder)?;
+        }
+        Command::Completions { shell } => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut definition(), "postern", &mut script);
+            output::print(String::from_utf8(script)?);
+        }
+        command => {
+            if !matches!(command, Command::Serve) {
+                service::warn_if_settings_are_unused(&sources);
+            }
+            let config = Config::load(&sources).map_err(|errors| match command {
+                Command::CheckConfig { .. } => anyhow!("{errors}\nThe configuration is invalid."),
+                _ => errors.into(),
+            })?;
+            // Only `serve` logs to stdout; other commands use it for their output.
+            let (logger, _flush) = match command {
+                Command::Serve => {
+                    Logger::install(&config.log, config.log_format, io::stdout(), io::stdout().is_terminal())?
+                }
+                _ => Logger::install(&config.log, config.log_format, progress::Stderr, io::stderr().is_terminal())?,
+            };
+            if matches!(command, Command::Serve) {
+                postern_platform::telemetry::log_panics();
+            }
+            postern_store::install_panic_hook();
+            for path in config.exposed_secret_files() {
+                tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
+            }
+            postern_platform::prepare_tls();
+            any_spawner::Executor::init_tokio()?;
+            tokio::runtime::Runtime::new()?.block_on(run_with_config(portal, command, &config, sources, logger))?;
+        }
+    }
+    Ok(())
+}
+
+async fn run_with_config(
+    portal: &dyn Portal,
+    command: Command,
+    config: &Config,
+    sources: ConfigSources,
+    logger: Logger,
+) -> Result<()> {
+    match command {
+        Command::Serve => portal.serve(config, sources, logger).await,
+        Command::CheckConfig { connect } => check::run(config, connect).await,
+        Command::Doctor(args) => doctor::run(portal, config, args).await,
+        Command::SendTestEmail { to, language } => {
+            postern_mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;
+            outln!("The mail server accepted an email to {to}.");
+            Ok(())
+        }
+        Command::SetupLink { json } => operator::run(portal, config, Request::SetupLink, json).await,
+        Command::Accounts(args) => operator::run(portal, config, Request::Accounts(args.command), args.json).await,
+        Command::Invitations(args) => {
+            operator::run(portal, config, Request::Invitations(args.command), args.json).await
+        }
+        Command::Tokens(args) => operator::run(portal, config, Request::Tokens(args.command), args.json).await,
+        Command::Groups(args) => operator::run(portal, config, Request::Groups(args.command), args.json).await,
+        Command::Directory(args) => operator::directory::run(portal, config, args.command, args.json).await,
+        Command::Apps(args) => operator::run(portal, config, Request::Apps(args.command), args.json).await,
+        Command::Audit(args) => operator::run(portal, config, Request::Audit(args.command), args.json).await,
+        Command::Gate(args) => operator::run(portal, config, Request::Gate(args.command), args.json).await,
+        Command::Clients(args) => operator::clients(portal, config, args).await,
+        Command::Backup { target, moves } => operator::backup(portal, config, &target, moves).await,
+        Command::Restore(args) => restore::restore(portal, config, args).await,
+        Command::Upgrade { json } => upgrade::run(config, json).await,
+        Command::RotateKeys { drop_old, json } => {
+            operator::run(portal, config, Request::RotateKeys { drop_old }, json).await
+        }
+        Command::Health => health::run(config).await,
+        Command::Init(_)
+        | Command::Quorum(_)
+        | Command::HashPassword
+        | Command::DevCert(_)
+        | Command::Man { .. }
+        | Command::Completions { .. } => unreachable!("runs without a configuration"),
+    }
+}
+
+/// Parses a command line, including the program name.
+///
+/// # Errors
+///
+/// Fails for invalid usage, and for `--help` and `--version`. [`clap::Error::exit`] handles all of them.
+pub fn parse(args: impl IntoIterator<Item = impl Into<OsString> + Clone>) -> Result<Invocation, clap::Error> {
+    let matches = definition().try_get_matches_from(args)?;
+    let CommandLine { config, command } = CommandLine::from_arg_matches(&matches)?;
+    let names = SETTINGS.iter().filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
+    let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
+    Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
+}
+
+/// Builds the clap command with a global flag per setting. Only `serve --help` lists these flags.
+fn definition() -> clap::Command {
+    let flags = || SETTINGS.iter().filter_map(flag);
+    let secrets = SETTINGS.iter().filter(|setting| setting.flag().is_none());
+    let secrets: Vec<_> = secrets.map(|setting| format!("  {}  {}", setting.variable(), setting.help)).collect();
+    let after_help = format!(
+        "Secrets, which have no flag:\n{}\n\nFlags override the environment, which overrides the configuration file.",
+        secrets.join("\n").replace('`', "")
+    );
+    CommandLine::command()
+        .args(flags().map(|flag| flag.hide(true)))
+        .mut_subcommand("serve", |serve| serve.args(flags()).after_help(after_help))
+}
+
+/// Formats the end of a command's help. `lines` are command lines without the program name.
+fn examples(lines: &[&str]) -> String {
+    let heading = if lines.len() == 1 { "Example:" } else { "Examples:" };
+    lines.iter().fold(heading.to_owned(), |text, line| text + "\n  postern " + line)
+}
+
+/// Quotes an argument of a command that the operator is to copy.
+fn quote_for_shell(text: &str) -> String {
+    let is_plain = text.chars().all(|c| c.is_alphanumeric() || "/._-@".contains(c));
+    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}
+
+fn flag(setting: &'static Setting) -> Option<Arg> {
+    let Setting { name, help, default, secrecy, .. } = setting;
+    let caution =
+        if *secrecy == Secrecy::Sensitive { " Other users can read passwords on a command line." } else { "" };
+    let default = default.map_or(String::new(), |default| format!(" [default: {default}]"));
+    let help = format!("{}{caution} [key: {name}] [env: {}]{default}", help.replace('`', ""), setting.variable());
+    Some(Arg::new(name).long(setting.flag()?).value_name("VALUE").global(true).help_heading("Settings").help(help))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SCREEN_COLUMNS: usize = 80;
+
+    /// Returns the name and the `--help` output of every command except `serve`, which lists all settings.
+    fn helps(name: &str, command: &clap::Command) -> Vec<(String, String)> {
+        let args = name.split(' ').chain(["--help"]);
+        let help = definition().term_width(SCREEN_COLUMNS).try_get_matches_from(args).expect_err("help is an error");
+        let subcommands = command.get_subcommands().filter(|subcommand| subcommand.get_name() != "serve");
+        let nested = subcommands.flat_map(|subcommand| helps(&format!("{name} {}", subcommand.get_name()), subcommand));
+        std::iter::once((name.to_owned(), help.to_string())).chain(nested).collect()
+    }
+
+    #[test]
+    fn argument_is_quoted_only_if_a_shell_would_change_it() {
+        assert_eq!(quote_for_shell("/srv/postern/postern.toml"), "/srv/postern/postern.toml");
+        assert_eq!(quote_for_shell("/srv/Ada's portal"), r"'/srv/Ada'\''s portal'");
+    }
+
+    #[test]
+    fn every_help_fits_the_width_of_a_screen() {
+        let helps = helps("postern", &definition());
+        assert!(helps.iter().any(|(name, _)| name == "postern quorum drill answer"));
+        for (_, help) in helps {
+            let is_narrow = help.lines().all(|line| line.chars().count() <= SCREEN_COLUMNS);
+            assert!(is_narrow, "{help}");
+        }
+    }
+
+    #[test]
+    fn every_help_has_a_valid_example_of_its_command() {
+        for (name, help) in helps("postern", &definition()) {
+            let (_, section) = help.split_once("\nExample").unwrap_or_else(|| panic!("no example: {help}"));
+            let lines: Vec<_> = section.lines().skip(1).take_while(|line| !line.is_empty()).collect();
+            assert!(!lines.is_empty(), "{help}");
+            for line in lines {
+                assert!(line.trim_start().starts_with(&name), "{name}: {line}");
+                let line = line.replace("$KEY", &"ab".repeat(20));
+                // Some input files are read while parsing.
+                let is_input = |word: &str| [".csv", ".pskc", ".txt"].iter().any(|suffix| word.ends_with(suffix));
+                let words = line.split_whitespace().map(|word| if is_input(word) { "/dev/null" } else { word });
+                assert_eq!(parse(words).err().map(|error| error.to_string()), None, "{line}");
+            }
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! `postern backup`.
+
+use std::path::Path;
+
+use anyhow::{Result, ensure};
+use data_encoding::BASE64;
+use indicatif::HumanBytes;
+use nix::unistd::Uid;
+use postern_backup_files::{BackupFile, write_file};
+use postern_config::Config;
+use postern_core::port::Clock as _;
+use postern_platform::{SystemClock, process};
+
+use super::client::{self, Connection};
+use super::protocol::{Reply, Request};
+use crate::output::outln;
+use crate::portal::Portal;
+use crate::progress;
+
+/// Writes a backup to a new file. With `is_move`, also marks the store as moved, which prevents further use.
+///
+/// # Errors
+///
+/// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move.
+pub async fn backup(portal: &dyn Portal, config: &Config, target: &Path, is_move: bool) -> Result<()> {
+    let mut file = BackupFile::create(target, SystemClock.now())?;
+    let spinner = progress::spinner("Backing up");
+    let values = if is_move {
+        write_and_mark_moved(portal, config, &mut file).await?
+    } else {
+        let append = |reply| match reply {
+            Reply::Chunk(chunk) => {
+                let bytes = BASE64.decode(chunk.as_bytes())?;
+                spinner.inc(bytes.len() as u64);
+                spinner.set_message(HumanBytes(spinner.position()).to_string());
+                Ok(file.append(&bytes)?)
+            }
+            _ => Ok(()),
+        };
+        serde_json::from_value(client::send(portal, config, Request::Backup, append).await?.json)?
+    };
+    // The server could not upload a root-owned file to the bucket.
+    if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
+        file.chown_if_in(&backup.dir)?;
+    }
+    let path = file.finish()?;
+    drop(spinner);
+    if is_move {
+        outln!("The source store is marked as moved and can no longer be opened.");
+    }
+    outln!("{}: {values} values", path.display());
+    Ok(())
+}
+
+/// Writes the backup, marks the store as moved and returns the value count. The caller finalises the file afterwards,
+/// so a `--move` backup never coexists with a writable source store.
+async fn write_and_mark_moved(portal: &dyn Portal, config: &Config, file: &mut BackupFile) -> Result<usize> {
+    check_stopped(config).await?;
+    let services = portal.open(config).await?;
+    let contents = write_file(&services.backup, file, true).await?;
+    // An instance may have started on Redis meanwhile.
+    check_stopped(config).await?;
+    services.maintenance.mark_moved().await?;
+    let user = process::current_operator();
+    tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
+    Ok(contents.values)
+}
+
+/// Checks that the store exists and that no portal runs on it.
+async fn check_stopped(config: &Config) -> Result<()> {
+    if config.store().is_shared() {
+        return Ok(postern_store::check_no_instances(&*config.store().open().await?.store()).await?);
+    }
+    ensure!(Connection::open(&config.data_dir).await?.is_none(), "stop the portal before you move it");
+    client::check_store_exists(config)
+}

@@ -1,0 +1,106 @@
+//! Sends a request to the running portal, or runs it in this process.
+
+use std::io::ErrorKind::{ConnectionRefused, NotADirectory, NotFound};
+use std::path::Path;
+use std::pin::pin;
+use std::time::Duration;
+
+use anyhow::{Result, bail, ensure};
+use futures::stream::{self, Stream, StreamExt as _};
+use postern_config::Config;
+use postern_core::model::Secret;
+use postern_platform::process;
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::UnixStream;
+use tokio::sync::mpsc;
+use tokio::time::timeout;
+
+use super::execute::execute;
+use super::protocol::{Caller, Failure, Output, Reply, Request};
+use super::socket::{check_dir_permissions, socket_path};
+use super::text::json_line;
+use crate::portal::Portal;
+
+/// Timeout per reply. Generous, because some requests scan the entire store.
+const REPLY_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// Runs a request. `on_reply` gets all replies but the last.
+pub(super) async fn send(
+    portal: &dyn Portal,
+    config: &Config,
+    request: Request,
+    on_reply: impl FnMut(Reply) -> Result<()>,
+) -> Result<Output> {
+    if !config.store().is_shared() {
+        if let Some(connection) = Connection::open(&config.data_dir).await? {
+            return connection.send(&request, on_reply).await;
+        }
+        check_store_exists(config)?;
+        if request.sends_email() {
+            eprintln!("postern: the portal is not running; emails are queued until it starts");
+        }
+        if matches!(request, Request::SetupLink) {
+            eprintln!("postern: the portal is not running; start it before you open the link");
+        }
+    }
+    let services = portal.open(config).await?;
+    let user = process::current_operator();
+    let (sender, mut replies) = mpsc::channel(1);
+    let replies = stream::poll_fn(move |context| replies.poll_recv(context));
+    tokio::join!(Box::pin(execute(&services, request, &user, None, sender)), receive(replies, on_reply)).1
+}
+
+/// Fails if the store does not exist, because opening it would create an empty store.
+pub(super) fn check_store_exists(config: &Config) -> Result<()> {
+    ensure!(
+        config.store().exists(),
+        "there is no store in {}; check data_dir and --config, or start the portal first",
+        config.data_dir.display()
+    );
+    Ok(())
+}
+
+async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
+    let mut replies = pin!(replies);
+    while let Some(reply) = replies.next().await {
+        match reply {
+            Reply::Done(output) => return Ok(output),
+            Reply::Failed(failure) => bail!(failure),
+            reply => on_reply(reply)?,
+        }
+    }
+    bail!(Failure("the portal stopped before the command finished".to_owned()))
+}
+
+/// A connection to the operator socket, for one request.
+pub(crate) struct Connection(UnixStream);
+
+impl Connection {
+    /// Connects to the portal that uses this data directory. Returns `None` if none is running.
+    pub async fn open(dir: &Path) -> Result<Option<Self>> {
+        let stream = match UnixStream::connect(socket_path(dir)).await {
+            Ok(stream) => stream,
+            Err(error) if matches!(error.kind(), NotFound | NotADirectory | ConnectionRefused) => return Ok(None),
+            Err(error) => bail!("data_dir {}: {error}; run the command as the portal's user or root", dir.display()),
+        };
+        check_dir_permissions(dir)?;
+        Ok(Some(Self(stream)))
+    }
+
+    pub async fn send(mut self, request: &Request, on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
+        if let Some(sudo_user) = process::sudo_user() {
+            self.0.write_all(json_line(&Caller { sudo_user }).as_bytes()).await?;
+        }
+        // Zeroise the buffer afterwards, because import requests contain secrets.
+        self.0.write_all(Secret::new(json_line(request)).expose().as_bytes()).await?;
+        let replies = stream::unfold(BufReader::new(self.0).lines(), |mut lines| async move {
+            let reply = match timeout(REPLY_TIMEOUT, lines.next_line()).await {
+                Ok(Ok(line)) => serde_json::from_str(&line?).map_err(|_| "unexpected reply from the portal".to_owned()),
+                Ok(Err(error)) => Err(format!("lost the connection to the portal: {error}")),
+                Err(_) => Err("the portal did not reply in time".to_owned()),
+            };
+            Some((reply.unwrap_or_else(|message| Reply::Failed(Failure(message))), lines))
+        });
+        receive(replies, on_reply).await
+    }
+}

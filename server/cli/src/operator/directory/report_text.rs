@@ -1,0 +1,210 @@
+//! Formats the result of a run. People may edit their own entry, so every line is sanitised, and every argument of a
+//! suggested command is quoted.
+
+use std::collections::BTreeMap;
+
+use postern_app::admin::RunResult;
+use postern_app::directory::{
+    ChangeCounts, ChangeKind, Conflict, EntryProblem, Hold, Person, PlannedChange, Proposal, ReadSummary, Report,
+};
+
+use crate::operator::text::{lines, list};
+use crate::quote_for_shell;
+
+/// More joiners than this are summarised. All other changes are always listed.
+pub(super) const MAX_LISTED_JOINERS: usize = 50;
+
+/// `program` is what the operator types before a command.
+pub(super) fn result(RunResult { run, report }: &RunResult, invites: bool, program: &str) -> String {
+    let Some(read) = &run.read else { return String::new() };
+    let mut summary = vec![format!("Read {}.", read_summary(read))];
+    let Some(report) = report else { return lines(summary.into_iter().chain(members(read))) };
+    summary.extend(counts(report, invites, program));
+    let sections = [
+        summary,
+        section(applied_label(report), changes(&report.changes)),
+        section("Waiting for a confirmation", changes(&report.waiting)),
+        section("Conflicts", report.conflicts.iter().flat_map(|it| conflict(it, program)).collect()),
+        section("Problems", problems(&report.problems)),
+        section("Proposed addresses", report.proposals.iter().flat_map(|it| proposal(it, program)).collect()),
+        next_step(report, program),
+    ];
+    let sections = sections.into_iter().filter(|section| !section.is_empty());
+    sections.map(lines).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns a text such as `3 entries: 3 with an id, 2 with an address, 1 disabled`.
+pub fn read_summary(ReadSummary { entries, with_id, with_address, disabled, .. }: &ReadSummary) -> String {
+    let noun = if *entries == 1 { "entry" } else { "entries" };
+    format!("{entries} {noun}: {with_id} with an id, {with_address} with an address, {disabled} disabled")
+}
+
+/// Returns why nobody could get an account although the search has succeeded, and which setting helps.
+pub const fn read_problem(read: &ReadSummary) -> Option<&'static str> {
+    if read.entries == 0 {
+        Some(
+            "The search finds nobody. Check ldap.base_dn, ldap.user_filter, ldap.kind, and what ldap.bind_dn may read.",
+        )
+    } else if read.with_id == 0 {
+        Some("No entry has a stable id. Check ldap.kind, and that ldap.bind_dn may read entryUUID or objectGUID.")
+    } else if read.with_address == 0 {
+        Some("No entry has an email address. Check that ldap.bind_dn may read mail.")
+    } else {
+        None
+    }
+}
+
+fn members(read: &ReadSummary) -> Vec<String> {
+    let counts = read.members.iter().map(|(name, count)| format!("{name}: {count}"));
+    let mut lines = section("Members of the mapped groups", counts.collect());
+    if read_problem(read).is_none() && read.members.values().any(|count| *count == 0) {
+        lines.push("A group has no members. Check ldap.groups, and that ldap.bind_dn may read the members.".to_owned());
+    }
+    lines
+}
+
+/// Returns nothing if there are no items.
+fn section(heading: &str, items: Vec<String>) -> Vec<String> {
+    let heading = (!items.is_empty()).then(|| format!("{heading}:"));
+    heading.into_iter().chain(items.into_iter().map(|item| format!("  {item}"))).collect()
+}
+
+const fn applied_label(report: &Report) -> &'static str {
+    if report.is_preview { "A run would apply" } else { "Applied" }
+}
+
+fn counts(report: &Report, invites: bool, program: &str) -> Vec<String> {
+    let counts = report.counts;
+    let mut lines = vec![
+        format!("{}: {}.", applied_label(report), change_counts(counts.changes)),
+        format!("Waiting for a confirmation: {}.", change_counts(counts.waiting)),
+        format!(
+            "Conflicts: {}. Problems: {}. Proposed addresses: {}.",
+            counts.conflicts, counts.problems, counts.proposals
+        ),
+    ];
+    if !report.new_groups.is_empty() {
+        lines.push(format!("New groups: {}.", list(&report.new_groups)));
+    }
+    if counts.changes.create + counts.waiting.create > 0 {
+        lines.push(if invites {
+            "Each new account is emailed an invitation (ldap.invite).".to_owned()
+        } else {
+            format!(
+                "New accounts are not emailed (ldap.invite). Invite them in the console, or each with \
+                 `{program} invitations resend ADDRESS`."
+            )
+        });
+    }
+    lines
+}
+
+/// Returns a text such as `disable 2, create 1`.
+pub(super) fn change_counts(counts: ChangeCounts) -> String {
+    list(&counts.by_kind().map(|(kind, count)| format!("{} {count}", verb(kind))).collect::<Vec<_>>())
+}
+
+const fn verb(kind: ChangeKind) -> &'static str {
+    match kind {
+        ChangeKind::Disable => "disable",
+        ChangeKind::Adopt => "adopt",
+        ChangeKind::Update => "update",
+        ChangeKind::Enable => "enable",
+        ChangeKind::Create => "create",
+    }
+}
+
+fn changes(changes: &[PlannedChange]) -> Vec<String> {
+    let (joiners, others): (Vec<_>, Vec<_>) = changes.iter().partition(|change| change.kind == ChangeKind::Create);
+    if joiners.len() <= MAX_LISTED_JOINERS {
+        return changes.iter().map(change).collect();
+    }
+    others.into_iter().map(change).chain(joiner_summary(&joiners)).collect()
+}
+
+fn joiner_summary(joiners: &[&PlannedChange]) -> Vec<String> {
+    let mut groups = BTreeMap::<&str, usize>::new();
+    for group in joiners.iter().flat_map(|joiner| &joiner.joins) {
+        *groups.entry(group).or_default() += 1;
+    }
+    let mut lines = vec![format!("create   {} accounts, which --json lists", joiners.len())];
+    lines.extend(groups.iter().map(|(group, count)| format!("         {count} in {group}")));
+    lines
+}
+
+fn change(change: &PlannedChange) -> String {
+    let effects = [
+        change.is_missing.then(|| "no longer found".to_owned()),
+        change.is_disabled.then(|| "disabled in the directory".to_owned()),
+        (!change.leaves.is_empty()).then(|| format!("leaves {}", list(&change.leaves))),
+        (!change.joins.is_empty()).then(|| format!("joins {}", list(&change.joins))),
+        change.person.name.as_ref().filter(|_| change.is_renamed).map(|name| format!("gets the display name {name}")),
+        change.proposed_address.as_ref().map(|address| format!("{address} is proposed")),
+    ];
+    let effects: Vec<_> = effects.into_iter().flatten().collect();
+    let line = format!("{:7}  {}", verb(change.kind), person(&change.person));
+    match (change.kind, effects.is_empty()) {
+        (ChangeKind::Update, true) => format!("{line}: only its entry has changed"),
+        (_, true) => line,
+        (_, false) => format!("{line}: {}", effects.join("; ")),
+    }
+}
+
+fn person(Person { address, dn, .. }: &Person) -> String {
+    address.as_ref().map_or_else(|| dn.clone(), |address| format!("{address} ({dn})"))
+}
+
+fn conflict(Conflict { kind, person: who }: &Conflict, program: &str) -> Vec<String> {
+    let mut lines = vec![person(who), format!("  {}", kind.message())];
+    if let Some(address) = who.address.as_ref().filter(|_| kind.is_resolvable()) {
+        lines.push(format!("  {program} directory link {}", arguments([&who.entry, address])));
+    }
+    lines
+}
+
+/// Explains each kind of problem once, above its entries.
+fn problems(problems: &[EntryProblem]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for same_kind in problems.chunk_by(|a, b| a.kind == b.kind) {
+        lines.push(same_kind[0].kind.message());
+        lines.extend(same_kind.iter().map(|problem| format!("  {}", person(&problem.person))));
+    }
+    lines
+}
+
+fn proposal(Proposal { person: who, address }: &Proposal, program: &str) -> Vec<String> {
+    let mut lines = vec![format!("{}: {address}. Its owner can confirm it, or you can:", person(who))];
+    if let Some(account) = &who.account {
+        lines.push(format!("  {program} accounts set-address {}", arguments([account, address])));
+    }
+    lines
+}
+
+/// Formats positional arguments, so that neither the shell nor the command takes them for anything else.
+fn arguments(values: [&str; 2]) -> String {
+    let separator = if values.iter().any(|value| value.starts_with('-')) { "-- " } else { "" };
+    format!("{separator}{}", values.map(quote_for_shell).join(" "))
+}
+
+fn next_step(report: &Report, program: &str) -> Vec<String> {
+    let mut lines = Vec::from_iter(report.hold.map(|hold| hold_text(hold).to_owned()));
+    if report.is_preview {
+        lines.push("This was a dry run: nothing was changed.".to_owned());
+    }
+    if let Some(digest) = &report.digest {
+        lines.push("To apply the changes that wait:".to_owned());
+        lines.push(format!("  {program} directory sync --confirm {digest}"));
+    }
+    lines
+}
+
+pub(super) const fn hold_text(hold: Hold) -> &'static str {
+    match hold {
+        Hold::FirstRun => "The first run changes nothing until it is confirmed.",
+        Hold::Empty => {
+            "The search has found nobody with a stable id. Check ldap.base_dn, ldap.user_filter, ldap.kind, and what \
+             ldap.bind_dn may read."
+        }
+        Hold::MassChange => "More than a tenth of the people would lose access. Check that this is intended.",
+    }
+}

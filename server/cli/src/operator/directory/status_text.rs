@@ -1,0 +1,107 @@
+//! Formats the state of the directory runs, for `directory status` and `doctor`.
+
+use postern_app::admin::DirectoryDetails;
+use postern_app::directory::{DirectoryStatus, Failure, Health, Outcome, Progress, Report, Run, RunKind};
+
+use super::report_text::{change_counts, hold_text};
+use crate::operator::text::{lines, sanitize, table};
+
+/// `program` is what the operator types before a command.
+pub(super) fn status(DirectoryDetails { status, report }: &DirectoryDetails, program: &str) -> String {
+    let failure = status.runs.iter().find(|run| run.kind.applies_changes()).and_then(|run| run.failure.as_ref());
+    let report = report.as_ref();
+    let fields = [
+        ("directory", Some(status.url.clone())),
+        ("state", Some(health_text(status, program))),
+        ("last error", failure.map(Failure::message)),
+        ("running", status.running.as_ref().map(progress)),
+        ("last success", Some(status.last_success_at.clone().unwrap_or_else(|| "never".to_owned()))),
+        ("next run", Some(status.next_run_at.clone())),
+        ("invitations", Some(if status.invites { "emailed" } else { "not emailed" }.to_owned())),
+        ("waiting", report.and_then(waiting)),
+        ("to review", report.and_then(|report| to_review(report, program))),
+    ];
+    let fields = lines(fields.into_iter().filter_map(|(label, value)| Some(format!("{label:12}  {}", value?))));
+    if status.runs.is_empty() {
+        return fields;
+    }
+    let runs = table(["STARTED", "KIND", "BY", "DURATION", "OUTCOME", "CHANGES"], status.runs.iter().map(run));
+    format!("{fields}\n{runs}")
+}
+
+/// Says whether an operator has to act, and how.
+pub fn health_text(status: &DirectoryStatus, program: &str) -> String {
+    let review = format!("`{program} directory sync --dry-run`");
+    match status.health {
+        Health::Ok if status.consecutive_failures > 0 => {
+            format!("the last run has failed; run `{program} directory test`")
+        }
+        Health::Ok => "accounts follow the directory".to_owned(),
+        Health::NotConfirmed => {
+            format!("no account follows the directory until the first run is confirmed; run {review}")
+        }
+        Health::Held => {
+            let reason = status.hold.map_or("", hold_text);
+            format!("a run is held, so leavers may still have access. {reason} Run {review}")
+        }
+        Health::Failing => format!(
+            "the last {} runs have failed, so leavers may still have access; run `{program} directory test`",
+            status.consecutive_failures
+        ),
+        Health::Overdue => {
+            "no run has begun for three intervals (ldap.every); check that the portal runs with these settings"
+                .to_owned()
+        }
+    }
+}
+
+fn progress(Progress { kind, started_at, done, total }: &Progress) -> String {
+    let step = total.map_or_else(|| "reading".to_owned(), |total| format!("{done} of {total} changes applied"));
+    format!("{} since {started_at}: {step}", kind_name(*kind))
+}
+
+fn waiting(report: &Report) -> Option<String> {
+    report.digest.as_ref().map(|digest| format!("{} (digest {digest})", change_counts(report.counts.waiting)))
+}
+
+fn to_review(Report { counts, .. }: &Report, program: &str) -> Option<String> {
+    let items = [
+        ("changes that wait", counts.waiting.total()),
+        ("conflicts", counts.conflicts),
+        ("problems", counts.problems),
+        ("proposed addresses", counts.proposals),
+    ];
+    let items = items.into_iter().filter(|(_, count)| *count > 0);
+    let items: Vec<_> = items.map(|(name, count)| format!("{name} ({count})")).collect();
+    (!items.is_empty()).then(|| format!("{}; `{program} directory sync --dry-run` lists them", items.join(", ")))
+}
+
+fn run(run: &Run) -> [String; 6] {
+    let outcome = match run.outcome {
+        Outcome::Completed => "completed",
+        Outcome::Held => "held",
+        Outcome::ChangedSincePreview => "changed since preview",
+        Outcome::Failed => "failed",
+        Outcome::Interrupted => "interrupted",
+    };
+    let times = u64::from(run.repetitions) + 1;
+    [
+        run.started_at.clone(),
+        kind_name(run.kind).to_owned(),
+        sanitize(run.started_by.as_deref().unwrap_or("-")),
+        format!("{} ms", run.duration_ms),
+        if times > 1 { format!("{outcome}, {times} times") } else { outcome.to_owned() },
+        if run.kind.applies_changes() { change_counts(run.counts.changes) } else { "-".to_owned() },
+    ]
+}
+
+const fn kind_name(kind: RunKind) -> &'static str {
+    match kind {
+        RunKind::Test => "test",
+        RunKind::Preview => "dry run",
+        RunKind::Scheduled => "scheduled",
+        RunKind::Manual => "manual",
+        RunKind::Confirmation => "confirmation",
+        RunKind::Link => "link",
+    }
+}

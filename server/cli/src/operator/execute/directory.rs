@@ -1,0 +1,63 @@
+//! Executes `postern directory …` in the process that has the store.
+
+use std::time::Duration;
+
+use postern_app::admin::{self, AdminService, DirectoryRequest, DirectoryRun, RunResult};
+use postern_core::engine::InternalError;
+use serde_json::json;
+use tokio::sync::mpsc::Sender;
+use tokio::time::sleep;
+
+use crate::operator::protocol::{DirectoryCommand, DirectorySummary, FinishedRun, Output, Reply, sync_request};
+use crate::portal::OperatorServices;
+
+/// How often a run reports its progress, which also keeps the connection alive while it waits for the directory.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
+
+/// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
+pub async fn execute(
+    services: &OperatorServices,
+    admin: &AdminService,
+    command: DirectoryCommand,
+    replies: &Sender<Reply>,
+) -> admin::Result<Output> {
+    let request = match command {
+        DirectoryCommand::Status => {
+            return Ok(Output { json: json!(admin.directory_details().await?), ..Output::done() });
+        }
+        DirectoryCommand::Unlink(account) => {
+            return admin.unlink_from_directory(&account.name).await.map(|()| Output::done());
+        }
+        DirectoryCommand::Test => DirectoryRequest::Test,
+        DirectoryCommand::Sync { dry_run, confirm } => sync_request(dry_run, confirm),
+        DirectoryCommand::Link { entry, address } => DirectoryRequest::Link { entry, address },
+    };
+    let result = finish_with_progress(admin.begin_directory_run(request).await?, replies).await?;
+    let invites = services.directory.settings().is_some_and(|settings| settings.invites);
+    // The caller may have disconnected.
+    let _ = replies.send(Reply::DirectoryRun(Box::new(FinishedRun { result, invites }))).await;
+    Ok(Output::done())
+}
+
+async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Result<RunResult, InternalError> {
+    let progress = run.progress();
+    let mut finishing = Box::pin(run.finish());
+    loop {
+        tokio::select! {
+            result = &mut finishing => return result,
+            () = sleep(PROGRESS_INTERVAL) => {
+                let _ = replies.try_send(Reply::DirectoryProgress(progress.borrow().clone()));
+            }
+        }
+    }
+}
+
+/// Returns a [`DirectorySummary`].
+pub async fn summarize(admin: &AdminService) -> admin::Result<Output> {
+    let summary = DirectorySummary {
+        status: admin.directory_status().await?,
+        linked_accounts: admin.linked_accounts().await?,
+        enabled_leaver: admin.directory_report().await?.and_then(|report| report.enabled_leaver().cloned()),
+    };
+    Ok(Output { json: json!(summary), ..Output::done() })
+}

@@ -1,0 +1,414 @@
+//! Executes operator requests, either in the server or directly in the CLI process.
+
+mod directory;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use data_encoding::BASE64;
+use futures::{Stream, TryStreamExt as _, stream};
+use postern_app::admin::{
+    self, AccountQuery, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields,
+};
+use postern_app::api::ToProblem as _;
+use postern_app::applications::ApplicationFields;
+use postern_app::audit::Action;
+use postern_app::clients::{ApiCredentials, ClientRefusal};
+use postern_app::users::{AccountOrder, Invitee};
+use postern_backup_files::Export;
+use postern_core::engine::{InternalError, Paged, UseCaseError};
+use postern_core::metrics::best_effort;
+use postern_core::model::{Language, Refusal, Secret};
+use postern_tasks::upkeep;
+use serde_json::json;
+use tokio::sync::mpsc::Sender;
+
+use super::apps::{AppsCommand, GroupsCommand};
+use super::protocol::{
+    AccountsCommand, AuditCommand, ClientsCommand, Failure, GateCommand, GroupCommand, InvitationsCommand, InviteArgs,
+    Output, Reply, Request, RoleCommand, TokensCommand,
+};
+use super::{apps_text, text};
+use crate::portal::OperatorServices;
+
+/// Executes and logs a request. `user` names the caller's Unix user, and who ran `sudo`. Only a process that serves
+/// the portal knows of a `mail_failure`.
+pub(super) async fn execute(
+    services: &OperatorServices,
+    request: Request,
+    user: &str,
+    mail_failure: Option<String>,
+    replies: Sender<Reply>,
+) {
+    let command = request.name();
+    let admin = services.admin.for_command(user);
+    let (result, problem, reply) = match dispatch(services, &admin, request, mail_failure, &replies).await {
+        Ok(reply) => ("done", None, reply),
+        Err(CommandError::Refused { code, message }) => ("refused", Some(code), failed(&message)),
+        Err(CommandError::Internal(error)) => {
+            tracing::error!(%error, "operator command failed");
+            ("fault", None, failed(&error.to_string()))
+        }
+    };
+    tracing::info!(target: "postern::operator", command, user, result, problem, "command");
+    upkeep::finish(&services.upkeep).await;
+    // The caller may have disconnected.
+    let _ = replies.send(reply).await;
+}
+
+/// Returns the last reply. Streaming stops early if the caller disconnects.
+async fn dispatch(
+    services: &OperatorServices,
+    admin: &AdminService,
+    request: Request,
+    mail_failure: Option<String>,
+    replies: &Sender<Reply>,
+) -> Result<Reply, CommandError> {
+    let OperatorServices { clients, maintenance, .. } = services;
+    // These requests handle secrets in bulk. The others record their own events.
+    if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
+        services.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
+    }
+    let done = |()| Output::done();
+    Ok(Reply::Done(match request {
+        Request::SetupLink => setup_link(services, admin).await?,
+        Request::Accounts(command) => accounts(admin, command, mail_failure, replies).await?,
+        Request::Invitations(command) => invitations(admin, command).await?,
+        Request::Tokens(command) => tokens(admin, command).await?,
+        Request::Apps(command) => Box::pin(apps(services, admin, command)).await?,
+        Request::Groups(command) => groups(admin, command).await?,
+        Request::Directory(command) => Box::pin(directory::execute(services, admin, command, replies)).await?,
+        Request::DirectorySummary => directory::summarize(admin).await?,
+        Request::Audit(command) => audit(admin, command, replies).await?,
+        Request::Gate(command) => gate(admin, command).await?,
+        Request::Clients(ClientsCommand::Create { owner }) => {
+            let (key, secret) = clients.create_for_operator(&owner, admin.actor()).await?;
+            let secret = secret.to_text();
+            Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
+        }
+        Request::Clients(ClientsCommand::List) => Output::new(clients.list().await?.as_slice(), text::clients),
+        Request::Clients(ClientsCommand::Disable(client)) => {
+            done(clients.disable_for_operator(&client.key.to_string(), admin.actor()).await?)
+        }
+        Request::Clients(ClientsCommand::Resume(client)) => {
+            done(clients.resume_for_operator(&client.key.to_string(), admin.actor()).await?)
+        }
+        Request::Clients(ClientsCommand::Delete(client)) => {
+            done(clients.delete_for_operator(&client.target.key.to_string(), admin.actor()).await?)
+        }
+        Request::Import { key, secret, client, users, dry_run } => {
+            let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
+            Output {
+                json: json!(clients.import(pair, client.as_ref(), users, dry_run, admin.actor()).await?),
+                ..Output::done()
+            }
+        }
+        Request::Export { key, secret } => {
+            let mut export =
+                clients.begin_export(ApiCredentials { key: &key.to_string(), secret: secret.expose() }).await?;
+            let mut lines = text::json_line(&json!({ "client": export.client }));
+            while replies.send(Reply::Chunk(lines)).await.is_ok()
+                && let Some(users) = clients.next_page(&mut export).await?
+            {
+                lines = users.iter().map(text::json_line).collect();
+            }
+            Output::done()
+        }
+        Request::CheckConfig { canary } => {
+            maintenance.ping_store().await?;
+            if !canary.is_some_and(|canary| maintenance.verify_canary(&canary)) {
+                return Ok(failed("it uses a different master key"));
+            }
+            Output::done()
+        }
+        Request::AuditUsage => Output { json: json!(services.audit.usage().await?), ..Output::done() },
+        Request::Backup => {
+            // A store that has stopped accepting writes needs a backup most.
+            best_effort("audit event", services.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
+            let mut export = Export::begin(&services.backup, false).await?;
+            while let Some(chunk) = export.next_chunk().await?
+                && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
+            {}
+            Output::new(&export.contents.values, usize::to_string)
+        }
+        Request::RotateKeys { drop_old } => {
+            match maintenance.rotate_keys(drop_old, |records| _ = replies.try_send(Reply::Progress(records))).await? {
+                Some(counts) => Output::new(&counts, |counts| text::rotation(counts, drop_old)),
+                None => return Ok(failed("records changed during every pass: run the command again")),
+            }
+        }
+    }))
+}
+
+async fn setup_link(services: &OperatorServices, admin: &AdminService) -> Result<Output, CommandError> {
+    match services.setup.issue_link(admin.actor()).await? {
+        Some(link) => Ok(Output::new(&link, text::setup_link)),
+        None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
+    }
+}
+
+async fn accounts(
+    admin: &AdminService,
+    command: AccountsCommand,
+    mail_failure: Option<String>,
+    replies: &Sender<Reply>,
+) -> admin::Result<Output> {
+    use AccountsCommand as Command;
+    let done = |()| Output::done();
+    Ok(match command {
+        Command::List { search, group, status, sort } => {
+            let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
+            let query = AccountQuery { search, group, status, sort, level: None };
+            let mut batches = admin.all_accounts(&query).await?;
+            while let Some(batch) = batches.try_next().await?
+                && replies.send(Reply::Accounts(batch)).await.is_ok()
+            {}
+            Output::done()
+        }
+        Command::Show(account) => Output::new(&admin.account(&account.name).await?, text::account),
+        Command::Why { account, from } => {
+            Output::new(&admin.diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
+        }
+        Command::Unblock(account) => done(admin.unblock(&account.name).await?),
+        Command::ResetFactors(account) => done(admin.reset_factors(&account.target.name).await?),
+        Command::RecoveryLink(account) => {
+            Output::new(&admin.issue_recovery_link(&account.name).await?, text::recovery_link)
+        }
+        Command::ApproveKey { account, fingerprint } => done(admin.approve_key(&account.name, &fingerprint).await?),
+        Command::RemoveFactor { account, id } => done(admin.remove_factor(&account.name, id).await?),
+        Command::SetAddress { account, new_address } => done(admin.set_address(&account.name, &new_address).await?),
+        Command::ReleaseAddress { former_address } => done(admin.release_address(&former_address).await?),
+        Command::SetName { account, name } => done(admin.set_display_name(&account.name, &name).await?),
+        Command::Disable(account) => done(admin.disable(&account.name).await?),
+        Command::Enable(account) => done(admin.enable(&account.name).await?),
+        Command::EndSessions(account) => done(admin.end_all_sessions(&account.name).await?),
+        Command::SignOutDevice { account, id } => done(admin.sign_out_device(&account.name, id).await?),
+        Command::Delete(account) => done(admin.delete_account(&account.target.name).await?),
+        Command::Invite(args) => invite(admin, args).await?,
+        Command::Group(GroupCommand::Add(member)) => {
+            let is_created = admin.add_to_group(&member.account.name, &member.group).await?;
+            let created = if is_created { text::created_group(&member.group) } else { String::new() };
+            Output::new(&json!({ "done": true, "group_created": is_created }), |_| format!("{created}Done.\n"))
+        }
+        Command::Group(GroupCommand::Remove(member)) => {
+            done(admin.remove_from_group(&member.account.name, &member.group).await?)
+        }
+        Command::Group(GroupCommand::List) => {
+            let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
+            let mut batches = admin.all_accounts(&AccountQuery::default()).await?;
+            while let Some(batch) = batches.try_next().await? {
+                for account in batch {
+                    for group in account.groups {
+                        groups.entry(group).or_default().insert(account.address.address.clone());
+                    }
+                }
+            }
+            Output::new(&groups, text::groups)
+        }
+        Command::Role(RoleCommand::Grant { account, role, key }) => {
+            done(admin.grant_role(&account.name, role, key.as_deref()).await?)
+        }
+        Command::Role(RoleCommand::Revoke(account)) => done(admin.revoke_role(&account.name).await?),
+    })
+}
+
+async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output> {
+    let InviteArgs { addresses, file, mut groups, language } = args;
+    groups.sort();
+    groups.dedup();
+    let default_language = language.unwrap_or_default();
+    if let [address] = addresses.as_slice() {
+        let invitee = Invitee { groups, language, ..Invitee::new(address.clone(), default_language) };
+        return Ok(Output::new(&admin.invite(invitee).await?, text::invitation));
+    }
+    // Several addresses are validated as a whole, like a file.
+    let tag = language.map(Language::tag).unwrap_or_default();
+    let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
+    let csv = file.map_or(rows, |file| file.expose().clone());
+    let report = admin.import_invitations(&csv, &groups, default_language).await?;
+    Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
+}
+
+async fn apps(services: &OperatorServices, admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+    let radius_address = services.backend.settings.radius_address;
+    let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
+    Ok(match command {
+        AppsCommand::Add { name, public, settings } => {
+            let mut fields =
+                ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
+            fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
+            Output::new(&admin.register_application(&fields).await?, credentials)
+        }
+        AppsCommand::List => Output::new(admin.applications().await?.as_slice(), apps_text::applications),
+        AppsCommand::Show(application) => Output::new(&admin.application(&application.name).await?, apps_text::details),
+        AppsCommand::Update { application, rename, from, dry_run, settings } => {
+            let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
+            let change = if dry_run {
+                admin.preview_change(&application.name, &fields).await?
+            } else {
+                admin.change_application(&application.name, &fields).await?
+            };
+            Output::new(&change, apps_text::change)
+        }
+        AppsCommand::Remove(application) => {
+            admin.remove_application(&application.name).await.map(|()| Output::done())?
+        }
+        AppsCommand::NewSecret(application) => {
+            Output::new(&admin.replace_application_secret(&application.name).await?, credentials)
+        }
+        AppsCommand::RemovePreviousSecret(application) => {
+            admin.remove_previous_secret(&application.name).await.map(|()| Output::done())?
+        }
+        AppsCommand::RotateKeys { drop_old } => {
+            let from = admin.rotate_signing_keys(drop_old).await?.rfc3339();
+            Output::new(&json!({ "signs_from": from }), |_| format!("New keys are published, and sign from {from}.\n"))
+        }
+    })
+}
+
+async fn groups(admin: &AdminService, command: GroupsCommand) -> admin::Result<Output> {
+    Ok(match command {
+        GroupsCommand::Create { name, description } => {
+            let group = admin.create_group(&GroupFields { name: Some(name.into()), description }).await?;
+            Output::new(&group, |group| format!("Created the group {}.\n", group.name))
+        }
+        GroupsCommand::List => Output::new(admin.groups().await?.as_slice(), apps_text::groups),
+        GroupsCommand::Rename { name, new_name } => {
+            let fields = GroupFields { name: Some(new_name.into()), description: None };
+            Output::new(&admin.change_group(&name, &fields).await?, apps_text::renamed_group)
+        }
+        GroupsCommand::Describe { name, description } => {
+            let group = admin.change_group(&name, &GroupFields { name: None, description: Some(description) }).await?;
+            Output { json: json!(group), ..Output::done() }
+        }
+        GroupsCommand::Delete { name } => {
+            let group = admin.delete_group(&name).await?;
+            Output::new(&group, |group| format!("Deleted the group {}. Members: {}.\n", group.name, group.members))
+        }
+    })
+}
+
+async fn invitations(admin: &AdminService, command: InvitationsCommand) -> admin::Result<Output> {
+    Ok(match command {
+        InvitationsCommand::List => {
+            let mut all = pages(|cursor| admin.invitations(cursor)).try_concat().await?;
+            all.sort_by(|a, b| a.address.address.cmp(&b.address.address));
+            Output::new(all.as_slice(), text::invitations)
+        }
+        InvitationsCommand::Resend(invited) => {
+            Output::new(&admin.resend_invitation(&invited.address).await?, text::invitation)
+        }
+        InvitationsCommand::Revoke(invited) => {
+            admin.revoke_invitation(&invited.address).await.map(|()| Output::done())?
+        }
+    })
+}
+
+async fn tokens(admin: &AdminService, command: TokensCommand) -> admin::Result<Output> {
+    let done = |()| Output::done();
+    Ok(match command {
+        TokensCommand::Import { file, password } => {
+            let password = password.as_ref().map_or("", |password| password.expose().trim_end_matches(['\r', '\n']));
+            let report = admin.import_tokens(file, Secret::new(password.to_owned())).await?;
+            Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()))
+        }
+        TokensCommand::List => {
+            Output::new(pages(|cursor| admin.hardware_tokens(cursor)).try_concat().await?.as_slice(), text::tokens)
+        }
+        TokensCommand::Assign { serial, account } => done(admin.assign_token(&serial, Some(&account.name)).await?),
+        TokensCommand::Unassign { serial } => done(admin.assign_token(&serial, None).await?),
+    })
+}
+
+async fn audit(admin: &AdminService, command: AuditCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
+    let AuditCommand::Export { account, application, action, since, until, csv } = command else {
+        let result = admin.verify_audit_log().await?;
+        return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
+    };
+    let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
+    let mut batches = admin
+        .export_audit_log(&AuditQuery { account, application, action, search: None, since, until }, format)
+        .await?;
+    while let Some(batch) = batches.try_next().await?
+        && replies.send(Reply::Chunk(batch)).await.is_ok()
+    {}
+    Ok(Output::done())
+}
+
+async fn gate(admin: &AdminService, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
+    let verdict = admin.check_access(&account.name, &url).await?;
+    Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
+}
+
+/// Streams the pages of a list.
+fn pages<T, F: Future<Output = admin::Result<Paged<T>>>>(
+    load: impl Fn(Option<String>) -> F + Copy,
+) -> impl Stream<Item = admin::Result<Vec<T>>> {
+    // The state is the cursor, or `None` after the last page.
+    stream::try_unfold(Some(None), move |state| async move {
+        let Some(cursor) = state else { return Ok(None) };
+        let Paged { items, next } = load(cursor).await?;
+        Ok(Some((items, next.map(Some))))
+    })
+}
+
+/// Why a request has failed.
+enum CommandError {
+    /// `code` is logged, and `message` shown.
+    Refused {
+        code: &'static str,
+        message: String,
+    },
+    Internal(InternalError),
+}
+
+impl From<InternalError> for CommandError {
+    fn from(error: InternalError) -> Self {
+        Self::Internal(error)
+    }
+}
+
+impl From<UseCaseError<AdminRefusal>> for CommandError {
+    fn from(error: UseCaseError<AdminRefusal>) -> Self {
+        match error {
+            UseCaseError::InternalError(error) => error.into(),
+            UseCaseError::Refused(refusal) => {
+                let lines = text::lines([vec![refusal.message()], refusal.details()].concat());
+                Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
+            }
+        }
+    }
+}
+
+impl From<UseCaseError> for CommandError {
+    fn from(error: UseCaseError) -> Self {
+        UseCaseError::<AdminRefusal>::from(error).into()
+    }
+}
+
+impl From<UseCaseError<ClientRefusal>> for CommandError {
+    fn from(error: UseCaseError<ClientRefusal>) -> Self {
+        let refusal = match error {
+            UseCaseError::InternalError(error) => return error.into(),
+            UseCaseError::Refused(refusal) => refusal,
+        };
+        let message = match &refusal {
+            ClientRefusal::UnknownApiKey => "no client has this key".to_owned(),
+            ClientRefusal::RotationUnfinished => {
+                "a rotation to this key is unfinished: let its owner finish it, or delete the old key first".to_owned()
+            }
+            ClientRefusal::Shared(Refusal::AccountDisabled) => {
+                "the owner's account is disabled: enable or delete it first".to_owned()
+            }
+            ClientRefusal::InvalidCredentials
+            | ClientRefusal::KeyDisabled
+            | ClientRefusal::RotatedElsewhere
+            | ClientRefusal::TooManyApiKeys => refusal.to_string(),
+            other => format!("refused: {}", other.code()),
+        };
+        Self::Refused { code: refusal.code(), message }
+    }
+}
+
+fn failed(message: &str) -> Reply {
+    Reply::Failed(Failure(message.to_owned()))
+}

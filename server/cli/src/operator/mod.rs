@@ -1,0 +1,310 @@
+//! Commands for operators: `setup-link`, `accounts`, `invitations`, `tokens`, `apps`, `groups`, `directory`, `audit`,
+//! `gate`, `clients`, `backup` and `rotate-keys`.
+//!
+//! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
+//! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
+//! `execute`.
+
+mod apps;
+mod apps_text;
+mod backup;
+mod client;
+pub(super) mod directory;
+mod execute;
+mod protocol;
+mod serverless_mfa;
+mod socket;
+mod text;
+mod transfer;
+
+use std::io::{self, BufRead, IsTerminal as _, Write as _};
+
+use anyhow::{Result, bail, ensure};
+use clap::{Args, Subcommand};
+use indicatif::HumanCount;
+use postern_app::admin::ApplicationView;
+use postern_app::audit::Usage;
+use postern_config::Config;
+use postern_core::model::{ApiKey, EmailAddress};
+use serde_json::json;
+
+use self::apps::{AppsCommand, GroupsCommand};
+pub use self::backup::backup;
+pub(super) use self::client::Connection;
+pub use self::protocol::Request;
+use self::protocol::{
+    AccountsCommand, AuditCommand, ClientsCommand, Confirmed, DirectoryCommand, DirectorySummary, Failure, GateCommand,
+    InvitationsCommand, Output, Reply, TokensCommand,
+};
+pub use self::socket::listen_for_commands;
+use self::transfer::{ClientCredentials, ImportArgs};
+use super::{examples, progress};
+use crate::output::outln;
+use crate::portal::Portal;
+
+pub type AccountsArgs = OperatorArgs<AccountsCommand>;
+pub type InvitationsArgs = OperatorArgs<InvitationsCommand>;
+pub type TokensArgs = OperatorArgs<TokensCommand>;
+pub type AppsArgs = OperatorArgs<AppsCommand>;
+pub type GroupsArgs = OperatorArgs<GroupsCommand>;
+pub type DirectoryArgs = OperatorArgs<DirectoryCommand>;
+pub type AuditArgs = OperatorArgs<AuditCommand>;
+pub type GateArgs = OperatorArgs<GateCommand>;
+pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
+
+#[derive(Debug, Args)]
+#[command(arg_required_else_help = false)]
+pub struct OperatorArgs<C: Subcommand> {
+    #[command(subcommand)]
+    pub command: C,
+    /// Prints JSON
+    #[arg(long, global = true)]
+    pub json: bool,
+}
+
+#[derive(Debug, Subcommand)]
+pub enum ClientsSubcommand {
+    #[command(flatten)]
+    Request(ClientsCommand),
+    /// Imports users and their factors from serverless-mfa-api or Postern
+    #[command(after_help = examples(&["clients import --api-key $KEY --secret-file secret users.jsonl"]))]
+    Import(ImportArgs),
+    /// Prints an API key's users and their secrets as JSON Lines
+    #[command(after_help = examples(&["clients export --api-key $KEY --secret-file secret"]))]
+    Export(ClientCredentials),
+}
+
+/// Runs `postern clients …`.
+///
+/// # Errors
+///
+/// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
+pub async fn clients(portal: &dyn Portal, config: &Config, args: ClientsArgs) -> Result<()> {
+    match args.command {
+        ClientsSubcommand::Request(command) => run(portal, config, Request::Clients(command), args.json).await,
+        ClientsSubcommand::Import(files) => {
+            transfer::import(portal, config, files).await.map(|report| report.print(args.json))
+        }
+        ClientsSubcommand::Export(credentials) => transfer::export(portal, config, credentials).await,
+    }
+}
+
+/// Returns all applications.
+pub(super) async fn applications(portal: &dyn Portal, config: &Config) -> Result<Vec<ApplicationView>> {
+    let output = client::send(portal, config, Request::Apps(AppsCommand::List), |_| Ok(())).await?;
+    Ok(serde_json::from_value(output.json)?)
+}
+
+/// Returns the size of the audit log.
+pub(super) async fn audit_usage(portal: &dyn Portal, config: &Config) -> Result<Usage> {
+    Ok(serde_json::from_value(client::send(portal, config, Request::AuditUsage, |_| Ok(())).await?.json)?)
+}
+
+/// Returns the state of the directory runs, and how many accounts are linked.
+pub(super) async fn directory_summary(portal: &dyn Portal, config: &Config) -> Result<DirectorySummary> {
+    Ok(serde_json::from_value(client::send(portal, config, Request::DirectorySummary, |_| Ok(())).await?.json)?)
+}
+
+/// Runs a request and prints its result.
+///
+/// # Errors
+///
+/// Fails if the operator does not confirm it, the store is unavailable, or the portal rejects it.
+pub async fn run(portal: &dyn Portal, config: &Config, request: Request, as_json: bool) -> Result<()> {
+    confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
+    let is_list = matches!(request, Request::Accounts(AccountsCommand::List { .. }));
+    let mut accounts = Vec::new();
+    let is_export = matches!(request, Request::Audit(AuditCommand::Export { .. }));
+    let spinner = matches!(request, Request::RotateKeys { .. }).then(|| progress::spinner("Re-encrypting"));
+    let on_reply = |reply| {
+        match (reply, &spinner) {
+            (Reply::Accounts(page), _) => accounts.extend(page),
+            (Reply::Chunk(lines), _) => io::stdout().write_all(lines.as_bytes())?,
+            (Reply::Progress(records), Some(spinner)) => {
+                spinner.set_message(format!("{} records", HumanCount(records)));
+            }
+            _ => {}
+        }
+        Ok(())
+    };
+    let result = client::send(portal, config, request, on_reply).await;
+    drop(spinner);
+    match result {
+        Ok(_) if is_list => Output::new(accounts.as_slice(), text::accounts).print(as_json),
+        Ok(_) if is_export => {}
+        result => print_result(result, as_json)?,
+    }
+    Ok(())
+}
+
+/// Prints the result of a request. Fails if the request or its check has failed.
+fn print_result(result: Result<Output>, as_json: bool) -> Result<()> {
+    match result {
+        Err(error) if as_json && error.is::<Failure>() => {
+            outln!("{}", json!({ "error": error.to_string() }));
+            bail!("the command failed");
+        }
+        output => {
+            let output = output?;
+            output.print(as_json);
+            ensure!(!output.has_failed, "the command failed");
+        }
+    }
+    Ok(())
+}
+
+/// Confirms an irreversible command by prompting for its target, unless `--yes` was given.
+fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
+    let prompt = |effect: &str, noun: &str, matches: &dyn Fn(&str) -> bool| {
+        let Some(mut terminal) = terminal else { bail!("this would {effect}: add --yes, or run it on a terminal") };
+        eprint!("This will {effect}. To confirm, type the {noun} again: ");
+        let mut input = String::new();
+        terminal.read_line(&mut input)?;
+        ensure!(matches(input.trim()), "the {noun} does not match; nothing was changed");
+        Ok(())
+    };
+    let (effect, account) = match request {
+        Request::Accounts(AccountsCommand::ResetFactors(args)) if !args.yes => ("remove all second factors", args),
+        Request::Accounts(AccountsCommand::Delete(args)) if !args.yes => ("permanently delete the account", args),
+        Request::Clients(ClientsCommand::Delete(Confirmed { target, yes: false })) => {
+            let matches = |input: &str| input.parse::<ApiKey>().is_ok_and(|key| key == target.key);
+            return prompt("permanently delete the key, with all records of its users", "key", &matches);
+        }
+        _ => return Ok(()),
+    };
+    let normalize = |name: &str| name.parse::<EmailAddress>().map_or_else(|_| name.to_owned(), |it| it.normalized());
+    prompt(effect, "account", &|input| normalize(input) == normalize(&account.target.name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Command;
+
+    const ADA: &str = "ada@example.org";
+    const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
+
+    /// Returns the request and `--json`. Parses a whole command line, to detect conflicts with the names of settings.
+    fn parse(line: &str) -> Result<(Request, bool), clap::Error> {
+        Ok(match crate::parse(format!("postern {line} --address 127.0.0.1:0").split_whitespace())?.command {
+            Command::Accounts(args) => (Request::Accounts(args.command), args.json),
+            Command::Clients(OperatorArgs { command: ClientsSubcommand::Request(command), json }) => {
+                (Request::Clients(command), json)
+            }
+            other => panic!("{other:?}"),
+        })
+    }
+
+    fn is_confirmed(line: &str, input: Option<&str>) -> bool {
+        confirm(&parse(line).expect(line).0, input.map(str::as_bytes)).is_ok()
+    }
+
+    #[test]
+    fn commands_are_parsed_and_round_trip_as_json() {
+        for (name, args, expected) in [
+            (
+                "accounts list",
+                "--group staff",
+                json!({ "search": null, "group": "staff", "status": null, "sort": null }),
+            ),
+            ("accounts show", ADA, json!(ADA)),
+            ("accounts why", ADA, json!({ "account": ADA, "from": null })),
+            ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
+            ("accounts unblock", ADA, json!(ADA)),
+            ("accounts reset-factors", ADA, json!(ADA)),
+            ("accounts end-sessions", ADA, json!(ADA)),
+            ("accounts delete", ADA, json!(ADA)),
+            ("accounts invite", ADA, json!({ "addresses": [ADA], "file": null, "groups": [], "language": null })),
+            (
+                "accounts invite",
+                "ada@example.org --language de --group staff",
+                json!({ "addresses": [ADA], "file": null, "groups": ["staff"], "language": "de" }),
+            ),
+            ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "Staff" })),
+            ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
+            ("accounts group list", "", json!(null)),
+            ("clients create", ADA, json!({ "owner": ADA })),
+            ("clients list", "", json!(null)),
+            ("clients disable", &KEY.to_uppercase(), json!(KEY)),
+            ("clients resume", KEY, json!(KEY)),
+            ("clients delete", KEY, json!(KEY)),
+        ] {
+            let line = text::json_line(&parse(&format!("{name} {args}")).expect(name).0);
+            let request: Request = serde_json::from_str(&line).expect(name);
+            assert_eq!((request.name().as_str(), line.lines().count()), (name, 1));
+            assert_eq!(name.split(' ').fold(json!(request), |level, _| level["args"].clone()), expected, "{name}");
+        }
+    }
+
+    #[test]
+    fn json_flag_is_global_and_yes_flag_is_limited_to_irreversible_commands() {
+        for family in ["accounts", "clients"] {
+            for (args, as_json) in [("--json list", true), ("list --json", true), ("list", false)] {
+                assert_eq!(parse(&format!("{family} {args}")).expect("a command").1, as_json);
+            }
+        }
+        for line in
+            ["accounts delete a@b.example", "accounts reset-factors a@b.example", &format!("clients delete {KEY}")]
+        {
+            assert!(!is_confirmed(line, None) && is_confirmed(&format!("{line} --yes"), None), "{line}");
+        }
+        let unblock = "accounts unblock a@b.example";
+        let end_sessions = "accounts end-sessions a@b.example";
+        for line in ["accounts list", "clients list", unblock, end_sessions, &format!("clients disable {KEY}")] {
+            assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn delete_confirmation_requires_full_email_address_or_api_key() {
+        let account = "accounts delete Ada@example.org";
+        let client = &format!("clients delete {KEY}");
+        assert!(is_confirmed(account, Some("ada@EXAMPLE.org\n")));
+        assert!(is_confirmed(client, Some(&format!("{}\n", KEY.to_uppercase()))));
+        for input in ["", "\n", "y\n", "yes\n", "bob@example.org\n", &KEY[..8], &"ac".repeat(20)] {
+            assert!(!is_confirmed(account, Some(input)) && !is_confirmed(client, Some(input)), "{input:?}");
+        }
+    }
+
+    #[test]
+    fn malformed_request_is_rejected() {
+        for (command, args) in [
+            ("drop", json!(null)),
+            ("accounts", json!({})),
+            ("accounts", json!({ "command": "delete" })),
+            ("accounts", json!({ "command": "delete", "args": [ADA] })),
+            ("accounts", json!({ "command": "delete", "args": ADA, "yes": true })),
+            ("clients", json!({ "command": "delete", "args": "abab" })),
+        ] {
+            assert!(serde_json::from_value::<Request>(json!({ "command": command, "args": args })).is_err(), "{args}");
+        }
+    }
+
+    #[test]
+    fn invalid_commands_fail_with_usage_error() {
+        for line in [
+            "accounts",
+            "accounts drop",
+            "accounts show",
+            "accounts invite",
+            "accounts invite nobody",
+            "accounts role grant ada king",
+            "accounts group",
+            "accounts group add staff",
+            "accounts group add ada@example.org a,b",
+            "accounts why a@b.example --from x",
+            "accounts invite a@b.example --language xx",
+            "clients",
+            "clients drop",
+            "clients disable",
+            "clients delete 3f9a12c4",
+            "clients disable a@b.example",
+            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 --secret-file s",
+            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 file",
+            "clients export --api-key 3f9a --secret-file s",
+        ] {
+            let error = parse(line).expect_err(line);
+            assert_eq!(error.exit_code(), 2, "{line}");
+        }
+    }
+}

@@ -1,0 +1,537 @@
+//! Operator commands. The same types define the CLI arguments and the socket's JSON Lines protocol.
+
+use std::net::IpAddr;
+
+use clap::{Args, Subcommand};
+use postern_app::admin::{AccountSummary, DirectoryRequest, RunResult};
+use postern_app::clients::{PortableClient, PortableUser};
+use postern_app::directory::{DirectoryStatus, EntryProblem, Progress};
+use postern_app::ui::decode_text;
+use postern_core::model::{ApiKey, DeviceHandle, EmailAddress, FactorId, GroupName, Language, Role, Secret};
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+
+use super::apps::{AppsCommand, GroupsCommand};
+use crate::examples;
+use crate::output::{self, outln};
+
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum Request {
+    SetupLink,
+    Accounts(AccountsCommand),
+    Invitations(InvitationsCommand),
+    Tokens(TokensCommand),
+    Apps(AppsCommand),
+    Groups(GroupsCommand),
+    Directory(DirectoryCommand),
+    Audit(AuditCommand),
+    Gate(GateCommand),
+    Clients(ClientsCommand),
+    /// Imports users for an API client, creating the client if necessary.
+    Import {
+        key: ApiKey,
+        secret: Secret<String>,
+        client: Option<PortableClient>,
+        users: Vec<PortableUser>,
+        dry_run: bool,
+    },
+    /// Streams an API client and its users as JSON Lines.
+    Export {
+        key: ApiKey,
+        secret: Secret<String>,
+    },
+    /// Checks that the server can reach its store and decrypt `canary` with its master key.
+    CheckConfig {
+        canary: Option<Vec<u8>>,
+    },
+    /// Returns the size of the audit log.
+    AuditUsage,
+    /// Returns the state of the directory runs, and how many accounts are linked.
+    DirectorySummary,
+    /// Streams a backup in base64 chunks.
+    Backup,
+    /// `drop_old` retires the older master keys without a grace period.
+    RotateKeys {
+        drop_old: bool,
+    },
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum AccountsCommand {
+    /// Lists accounts
+    #[command(after_help = examples(&["accounts list --status not-enrolled"]))]
+    List {
+        /// An id, or a part of a name, a user name, or a current or former address
+        #[arg(long, value_name = "TEXT")]
+        search: Option<String>,
+        /// Only the members of this group
+        #[arg(long)]
+        group: Option<String>,
+        /// Only invited, active, not-enrolled, disabled, has-role or rejected accounts
+        #[arg(long)]
+        status: Option<String>,
+        /// Sorts by address (the default), name, newest, last-sign-in, status or level
+        #[arg(long, value_name = "ORDER")]
+        sort: Option<String>,
+    },
+    /// Shows factors, sessions and activity
+    #[command(after_help = examples(&["accounts show ada@example.org"]))]
+    Show(Account),
+    /// Explains why a user cannot sign in
+    #[command(after_help = examples(&["accounts why ada@example.org --from 192.0.2.7"]))]
+    Why {
+        #[command(flatten)]
+        account: Account,
+        /// The user's IP address, to check the rate limits of its network
+        #[arg(long, value_name = "IP")]
+        from: Option<IpAddr>,
+    },
+    /// Clears failed attempts, and unlocks factors and RADIUS applications
+    #[command(after_help = examples(&["accounts unblock ada@example.org"]))]
+    Unblock(Account),
+    /// Removes all second factors, app passwords and sessions
+    #[command(after_help = examples(&["accounts reset-factors ada@example.org"]))]
+    ResetFactors(Confirmed<Account>),
+    /// Prints a link for enrolling new factors, valid for 24 hours
+    #[command(after_help = examples(&["accounts recovery-link ada@example.org"]))]
+    RecoveryLink(Account),
+    /// Approves a security key for level 3 and the account's role
+    #[command(after_help = examples(&["accounts approve-key ada@example.org 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
+    ApproveKey {
+        #[command(flatten)]
+        account: Account,
+        /// The key's fingerprint, as shown on the user's Security page
+        fingerprint: String,
+    },
+    /// Removes one second factor and ends the sessions that used it
+    #[command(after_help = examples(&["accounts remove-factor ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
+    RemoveFactor {
+        #[command(flatten)]
+        account: Account,
+        /// The factor's id, from `accounts show`
+        #[arg(allow_hyphen_values = true)]
+        id: FactorId,
+    },
+    /// Changes an account's email address and ends its sessions
+    #[command(after_help = examples(&["accounts set-address ada@example.org lovelace@example.org"]))]
+    SetAddress {
+        #[command(flatten)]
+        account: Account,
+        /// The new email address
+        new_address: EmailAddress,
+    },
+    /// Allows sign-up with an account's reserved former address
+    #[command(after_help = examples(&["accounts release-address ada@example.org"]))]
+    ReleaseAddress {
+        /// The former email address
+        #[arg(value_name = "ADDRESS")]
+        former_address: EmailAddress,
+    },
+    /// Sets an account's display name
+    #[command(after_help = examples(&["accounts set-name ada@example.org Ada"]))]
+    SetName {
+        #[command(flatten)]
+        account: Account,
+        /// The new name. An empty one removes it
+        name: String,
+    },
+    /// Ends all access of an account, but keeps its history
+    #[command(after_help = examples(&["accounts disable ada@example.org"]))]
+    Disable(Account),
+    /// Lets a disabled account sign in again
+    #[command(after_help = examples(&["accounts enable ada@example.org"]))]
+    Enable(Account),
+    /// Signs an account out everywhere
+    #[command(after_help = examples(&["accounts end-sessions ada@example.org"]))]
+    EndSessions(Account),
+    /// Ends the session and the tokens of one browser or program
+    #[command(after_help = examples(&["accounts sign-out-device ada@example.org p9Qmdm3yT0mXcJ9mUuVZ1g"]))]
+    SignOutDevice {
+        #[command(flatten)]
+        account: Account,
+        /// The device's id, from `accounts show`
+        #[arg(allow_hyphen_values = true)]
+        id: DeviceHandle,
+    },
+    /// Deletes an account permanently
+    #[command(after_help = examples(&["accounts delete ada@example.org"]))]
+    Delete(Confirmed<Account>),
+    /// Emails invitations, which work even if sign-up is closed
+    #[command(after_help = examples(&["accounts invite ada@example.org", "accounts invite --file staff.csv --group staff"]))]
+    Invite(InviteArgs),
+    /// Adds accounts to groups, and removes them
+    #[command(subcommand, arg_required_else_help = false)]
+    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
+    Group(GroupCommand),
+    /// Grants and revokes the roles of the admin console
+    #[command(subcommand, arg_required_else_help = false)]
+    #[command(after_help = examples(&["accounts role grant ada administrator"]))]
+    Role(RoleCommand),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct InviteArgs {
+    /// The email addresses
+    #[arg(value_name = "ADDRESS", required_unless_present = "file", conflicts_with = "file")]
+    pub addresses: Vec<EmailAddress>,
+    /// A file with the column address, and optionally name, username, groups and language
+    #[arg(long, value_name = "CSV", value_parser = read_text)]
+    pub file: Option<Secret<String>>,
+    /// A group for the new accounts, which is created if necessary. Can be repeated
+    #[arg(long = "group", value_name = "GROUP")]
+    #[serde(default)]
+    pub groups: Vec<GroupName>,
+    /// The language of the email, such as en or de. The default is that of an earlier invitation, or else en
+    #[arg(long, value_name = "LANGUAGE")]
+    pub language: Option<Language>,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum RoleCommand {
+    /// Gives an account a role, which works once a key is confirmed for it
+    #[command(after_help = examples(&["accounts role grant ada auditor --key 1A2B-3C4D-5E6F-7A8B-9C0D"]))]
+    Grant {
+        #[command(flatten)]
+        account: Account,
+        /// administrator, help-desk or auditor
+        role: Role,
+        /// Confirms this security key for the role. Ask its owner for the fingerprint
+        #[arg(long, value_name = "FINGERPRINT")]
+        key: Option<String>,
+    },
+    /// Takes an account's role and its admin tokens away
+    #[command(after_help = examples(&["accounts role revoke ada"]))]
+    Revoke(Account),
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum InvitationsCommand {
+    /// Lists the invitations that were not accepted
+    #[command(after_help = examples(&["invitations list"]))]
+    List,
+    /// Sends an invitation again, and extends it
+    #[command(after_help = examples(&["invitations resend ada@example.org"]))]
+    Resend(InvitedAddress),
+    /// Revokes an invitation
+    #[command(after_help = examples(&["invitations revoke ada@example.org"]))]
+    Revoke(InvitedAddress),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct InvitedAddress {
+    /// The invited email address
+    #[arg(id = "invited", value_name = "ADDRESS")]
+    pub address: EmailAddress,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum TokensCommand {
+    /// Imports the seeds of hardware tokens
+    #[command(after_help = examples(&["tokens import delivery.pskc --password-file password.txt"]))]
+    Import {
+        /// A PSKC (RFC 6030) or CSV file
+        #[arg(value_parser = read_text)]
+        file: Secret<String>,
+        /// A file with the password or the hexadecimal key of an encrypted PSKC file
+        #[arg(long = "password-file", value_name = "FILE", value_parser = read_text)]
+        password: Option<Secret<String>>,
+    },
+    /// Lists all hardware tokens
+    #[command(after_help = examples(&["tokens list"]))]
+    List,
+    /// Assigns a token to an account, whose owner confirms it with two codes
+    #[command(after_help = examples(&["tokens assign 987654321 ada@example.org"]))]
+    Assign {
+        /// The token's serial number
+        serial: String,
+        #[command(flatten)]
+        account: Account,
+    },
+    /// Takes a token away from its user
+    #[command(after_help = examples(&["tokens unassign 987654321"]))]
+    Unassign {
+        /// The token's serial number
+        serial: String,
+    },
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum DirectoryCommand {
+    /// Brings the accounts in line with the directory now
+    #[command(after_help = examples(&["directory sync --dry-run", "directory sync --confirm"]))]
+    Sync {
+        /// Prints the changes, and applies none
+        #[arg(long, conflicts_with = "confirm")]
+        dry_run: bool,
+        /// Also applies the changes that wait, if they are still those with this digest, or those that were printed last
+        #[arg(long, value_name = "DIGEST", num_args = 0..=1, default_missing_value = LAST_PRINTED)]
+        confirm: Option<String>,
+    },
+    /// Shows the last runs, and what waits for a confirmation
+    #[command(after_help = examples(&["directory status"]))]
+    Status,
+    /// Reads the directory, and counts its people and the members of groups
+    #[command(after_help = examples(&["directory test"]))]
+    Test,
+    /// Resolves a conflict by linking an entry to the account with its address
+    #[command(after_help = examples(&["directory link 597ae2f6-16a6-1027-98f4-d28b5365dc14 ada@example.org"]))]
+    Link {
+        /// The entry's stable id, from `directory sync --dry-run`
+        entry: String,
+        /// The email address of the conflict
+        #[arg(id = "linked", value_name = "ADDRESS")]
+        address: EmailAddress,
+    },
+    /// Makes an account independent of the directory
+    #[command(after_help = examples(&["directory unlink ada@example.org"]))]
+    Unlink(Account),
+}
+
+/// What `--confirm` stands for without a digest.
+const LAST_PRINTED: &str = "last";
+
+/// Returns what the flags of `directory sync` ask for.
+pub fn sync_request(dry_run: bool, confirm: Option<String>) -> DirectoryRequest {
+    match confirm {
+        _ if dry_run => DirectoryRequest::Preview,
+        None => DirectoryRequest::Sync,
+        Some(digest) if digest == LAST_PRINTED => DirectoryRequest::ConfirmPrinted,
+        Some(digest) => DirectoryRequest::Confirm(digest),
+    }
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum AuditCommand {
+    /// Prints audit events as JSON Lines, oldest first
+    #[command(after_help = examples(&["audit export --application wiki.example.org --since 2027-01-01"]))]
+    Export {
+        /// Only events by or about this account
+        #[arg(long)]
+        account: Option<String>,
+        /// Only events of the application with this host or name
+        #[arg(long, value_name = "NAME")]
+        application: Option<String>,
+        /// Only this action, such as session or session.signed_in
+        #[arg(long)]
+        action: Option<String>,
+        /// The first day (UTC), or a time (RFC 3339)
+        #[arg(long, value_name = "TIME")]
+        since: Option<String>,
+        /// The last day, or the first time that is excluded
+        #[arg(long, value_name = "TIME")]
+        until: Option<String>,
+        /// Prints CSV instead
+        #[arg(long)]
+        csv: bool,
+    },
+    /// Checks that no event was changed or removed
+    #[command(after_help = examples(&["audit verify"]))]
+    Verify,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum GateCommand {
+    /// Explains whether an account can open a URL, and fails if it cannot
+    #[command(after_help = examples(&["gate check ada@example.org https://wiki.example.org/admin"]))]
+    Check {
+        #[command(flatten)]
+        account: Account,
+        /// The URL of a page behind the gate
+        url: String,
+    },
+}
+
+/// Reads an input file in the command's process, because the portal may not have access to it.
+fn read_text(path: &str) -> std::io::Result<Secret<String>> {
+    Ok(Secret::new(decode_text(Secret::new(std::fs::read(path)?).expose())))
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum GroupCommand {
+    /// Adds an account to a group, creating the group if necessary
+    #[command(after_help = examples(&["accounts group add ada@example.org staff"]))]
+    Add(Membership),
+    /// Removes an account from a group
+    #[command(after_help = examples(&["accounts group remove ada@example.org staff"]))]
+    Remove(Membership),
+    /// Lists all groups and their members
+    #[command(after_help = examples(&["accounts group list"]))]
+    List,
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+pub struct Membership {
+    #[command(flatten)]
+    pub account: Account,
+    /// The name of the group: letters, digits, dots, dashes and underscores
+    #[arg(value_name = "GROUP")]
+    pub group: GroupName,
+}
+
+#[derive(Debug, Subcommand, Serialize, Deserialize)]
+#[serde(tag = "command", content = "args", rename_all = "kebab-case", deny_unknown_fields)]
+pub enum ClientsCommand {
+    /// Creates an active API key and prints it with its secret
+    #[command(after_help = examples(&["clients create ops@shop.example --json"]))]
+    Create {
+        /// The owner's email address. No email is sent
+        #[arg(value_name = "ADDRESS")]
+        owner: EmailAddress,
+    },
+    /// Lists all API keys
+    #[command(after_help = examples(&["clients list"]))]
+    List,
+    // Needs no confirmation: it has to be fast if a secret leaked, and keeps all records.
+    /// Disables an API key, but keeps its users
+    #[command(after_help = examples(&["clients disable $KEY"]))]
+    Disable(Client),
+    /// Resumes an API key that was suspended by a report, or by the deletion of its owner's account
+    #[command(after_help = examples(&["clients resume $KEY"]))]
+    Resume(Client),
+    /// Permanently deletes an API key and all its users
+    #[command(after_help = examples(&["clients delete $KEY"]))]
+    Delete(Confirmed<Client>),
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Account {
+    /// An email address, a user name or an id. A former address works only to show, disable or delete the account
+    #[arg(id = "account", value_name = "ACCOUNT")]
+    pub name: String,
+}
+
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Client {
+    /// The API key, 40 hex digits or a UUID
+    #[arg(value_name = "KEY")]
+    pub key: ApiKey,
+}
+
+/// The target of a command that cannot be undone, which asks for confirmation.
+#[derive(Debug, Args, Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Confirmed<T: Args> {
+    #[command(flatten)]
+    pub target: T,
+    /// Skips the confirmation prompt
+    #[arg(long)]
+    #[serde(skip)]
+    pub yes: bool,
+}
+
+impl Request {
+    /// Returns the command without its arguments, such as `accounts group add`.
+    pub(super) fn name(&self) -> String {
+        let request = match self {
+            Self::Import { .. } => return "clients import".to_owned(),
+            Self::Export { .. } => return "clients export".to_owned(),
+            _ => json!(self),
+        };
+        let levels = std::iter::successors(Some(&request), |level| level.get("args"));
+        levels.map_while(|level| level["command"].as_str()).collect::<Vec<_>>().join(" ")
+    }
+
+    pub(super) const fn sends_email(&self) -> bool {
+        use AccountsCommand::{Disable, Enable, Group, List, ReleaseAddress, SetName, Show, Why};
+        match self {
+            Self::Accounts(
+                List { .. }
+                | Show(_)
+                | Why { .. }
+                | ReleaseAddress { .. }
+                | Group(_)
+                | SetName { .. }
+                | Disable(_)
+                | Enable(_),
+            ) => false,
+            Self::Accounts(_)
+            | Self::Invitations(InvitationsCommand::Resend(_))
+            | Self::Directory(DirectoryCommand::Sync { dry_run: false, .. } | DirectoryCommand::Link { .. })
+            | Self::Tokens(TokensCommand::Assign { .. } | TokensCommand::Unassign { .. }) => true,
+            _ => false,
+        }
+    }
+}
+
+/// The line that precedes the request of a command that was run with `sudo`.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Caller {
+    pub sudo_user: String,
+}
+
+/// A directory run that has ended.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct FinishedRun {
+    pub result: RunResult,
+    /// Whether the process that did the run emails joiners.
+    pub invites: bool,
+}
+
+/// What `doctor` needs to know about directory runs.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct DirectorySummary {
+    /// `None` if the process that has the store has no directory.
+    pub status: Option<DirectoryStatus>,
+    pub linked_accounts: usize,
+    /// The leaver whom the latest run has left enabled as the last administrator.
+    pub enabled_leaver: Option<EntryProblem>,
+}
+
+/// One of the replies to a request. The last one is `Done` or `Failed`.
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum Reply {
+    /// A page of the account list. The command formats it, so that the portal needs little memory.
+    Accounts(Vec<AccountSummary>),
+    Chunk(String),
+    /// The number of records processed so far. Also keeps the connection alive.
+    Progress(u64),
+    /// How far a directory run has come. Also keeps the connection alive.
+    DirectoryProgress(Progress),
+    /// The result of a directory run, which the command formats.
+    DirectoryRun(Box<FinishedRun>),
+    Done(Output),
+    Failed(Failure),
+}
+
+/// A command's result, as both text and JSON.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Output {
+    pub text: String,
+    pub json: Value,
+    /// Whether a check has failed, which the exit status reports.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_failed: bool,
+}
+
+impl Output {
+    pub(super) fn new<T: Serialize + ?Sized>(value: &T, text: impl FnOnce(&T) -> String) -> Self {
+        Self { text: text(value), json: json!(value), has_failed: false }
+    }
+
+    pub(super) fn done() -> Self {
+        Self { text: "Done.\n".to_owned(), json: json!({ "done": true }), has_failed: false }
+    }
+
+    pub(super) fn print(&self, as_json: bool) {
+        if as_json { outln!("{}", self.json) } else { output::print(&self.text) }
+    }
+}
+
+/// The error message for a failed request.
+#[derive(Debug, Serialize, Deserialize, thiserror::Error)]
+#[error("{0}")]
+pub struct Failure(pub String);

@@ -1,0 +1,251 @@
+//! `postern clients import` and `export`. Imports read Postern exports, `aws dynamodb scan` output and DynamoDB S3
+//! exports.
+
+use std::fs::File;
+use std::io::{self, BufRead as _, BufReader, Read, Write as _};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Result, anyhow, ensure};
+use clap::Args;
+use flate2::bufread::MultiGzDecoder;
+use postern_app::clients::{ImportSummary, PortableClient, PortableUser, SkippedItem};
+use postern_config::Config;
+use postern_core::model::typed_text::token_chars;
+use postern_core::model::{ApiKey, ApiSecret, Secret};
+use serde::Serialize;
+use serde_json::{Deserializer, Value};
+
+use super::client::send;
+use super::protocol::{Failure, Output, Reply, Request};
+use super::serverless_mfa::{Record, ServerlessMfa, text};
+use super::text::{json_line, sanitize};
+use crate::portal::Portal;
+use crate::progress;
+
+const MAX_BATCH_USERS: usize = 500;
+/// Soft size limit per import batch. The last user may exceed it by about 100 KiB.
+const TARGET_BATCH_BYTES: usize = 256 << 10;
+
+/// An API key and the file with its secret.
+#[derive(Debug, Args)]
+pub struct ClientCredentials {
+    /// The API key
+    #[arg(long, value_name = "KEY")]
+    pub api_key: ApiKey,
+    /// A file that contains only the API secret
+    #[arg(long, value_name = "FILE")]
+    secret_file: PathBuf,
+}
+
+impl ClientCredentials {
+    fn read_secret(&self) -> Result<Secret<String>> {
+        let path = self.secret_file.display();
+        let text = Secret::new(std::fs::read_to_string(&self.secret_file).map_err(|error| anyhow!("{path}: {error}"))?);
+        let secret = Secret::new(token_chars(text.expose()).collect::<String>());
+        ensure!(secret.expose().parse::<ApiSecret>().is_ok(), "{path} does not contain an API secret");
+        Ok(secret)
+    }
+}
+
+#[derive(Debug, Args)]
+#[command(override_usage = "postern clients import [OPTIONS] --api-key <KEY>\n       --secret-file <FILE> <FILE>...")]
+pub struct ImportArgs {
+    #[command(flatten)]
+    credentials: ClientCredentials,
+    /// The RP ID of security keys (x-mfa-RPID), which serverless-mfa-api does not store
+    #[arg(long, value_name = "DOMAIN")]
+    rp_id: Option<String>,
+    /// Validates the files without importing anything
+    #[arg(long)]
+    dry_run: bool,
+    /// DynamoDB table exports or `postern clients export` output, optionally gzipped
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<PathBuf>,
+}
+
+/// Prints an API client and its users as JSON Lines. The output is incomplete if the command fails.
+pub(super) async fn export(portal: &dyn Portal, config: &Config, credentials: ClientCredentials) -> Result<()> {
+    let print = |reply| match reply {
+        Reply::Chunk(lines) => Ok(io::stdout().write_all(lines.as_bytes())?),
+        _ => Ok(()),
+    };
+    send(portal, config, Request::Export { secret: credentials.read_secret()?, key: credentials.api_key }, print)
+        .await?;
+    Ok(io::stdout().flush()?)
+}
+
+/// Imports users in batches. Existing users are not changed, so an interrupted import can be repeated.
+pub(super) async fn import(
+    portal: &dyn Portal,
+    config: &Config,
+    ImportArgs { credentials, rp_id, dry_run, files }: ImportArgs,
+) -> Result<Output> {
+    let secret = credentials.read_secret()?;
+    let key = credentials.api_key;
+    let spinner = progress::spinner("Reading");
+    let ImportData { client, users, mut report } = ImportData::read(&files, &key, &secret, rp_id.as_deref())?;
+    drop(spinner);
+    let add_hint = |error: anyhow::Error| match client {
+        None if error.is::<Failure>() => anyhow!("{error}; the files do not describe the API key either"),
+        _ => error,
+    };
+    let total = users.len();
+    let mut remaining = users.into_iter();
+    let bar = progress::bar("Importing", total as u64);
+    // Always send at least one batch, so that the API client is created.
+    loop {
+        let users = next_batch(&mut remaining);
+        let client = client.clone();
+        let request = Request::Import { key: key.clone(), secret: secret.clone(), client, users, dry_run };
+        let output = send(portal, config, request, |_| Ok(())).await.map_err(add_hint)?;
+        report.imported += serde_json::from_value::<ImportSummary>(output.json)?;
+        bar.set_position((total - remaining.len()) as u64);
+        if bar.is_hidden() {
+            eprintln!("{} of {total} users", bar.position());
+        }
+        if remaining.len() == 0 {
+            return Ok(Output::new(&Report { dry_run, ..report }, Report::text));
+        }
+    }
+}
+
+fn next_batch(users: &mut impl Iterator<Item = PortableUser>) -> Vec<PortableUser> {
+    let mut batch = Vec::new();
+    let mut bytes = 0;
+    while batch.len() < MAX_BATCH_USERS
+        && bytes < TARGET_BATCH_BYTES
+        && let Some(user) = users.next()
+    {
+        bytes += json_line(&user).len();
+        batch.push(user);
+    }
+    batch
+}
+
+/// The data parsed from the import files for one API key.
+#[derive(Default)]
+struct ImportData {
+    client: Option<PortableClient>,
+    users: Vec<PortableUser>,
+    report: Report,
+}
+
+impl ImportData {
+    fn read(files: &[PathBuf], key: &ApiKey, secret: &Secret<String>, rp_id: Option<&str>) -> Result<Self> {
+        let mut source = Self::default();
+        let format = ServerlessMfa::new(key, secret, rp_id);
+        for file in files {
+            let name = file.display();
+            let file_error = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");
+            let reader = open(file).map_err(|error| file_error(&error))?;
+            let mut number = 0;
+            let mut next_record = || {
+                number += 1;
+                format!("{name}, record {number}")
+            };
+            for document in Deserializer::from_reader(reader).into_iter::<Value>() {
+                let mut document = document.map_err(|error| file_error(&error))?;
+                if let Some(Value::Array(items)) = document.get_mut("Items").map(Value::take) {
+                    for item in &items {
+                        source.add_item(&format, item, &next_record())?;
+                    }
+                } else if let Some(item) = document.get("Item") {
+                    source.add_item(&format, item, &next_record())?;
+                } else {
+                    source.add_line(document, key, &next_record())?;
+                }
+            }
+        }
+        Ok(source)
+    }
+
+    /// Parses and adds a DynamoDB item.
+    fn add_item(&mut self, format: &ServerlessMfa<'_>, item: &Value, record: &str) -> Result<()> {
+        let uuid = text(item, "uuid");
+        let mut left_out = Vec::new();
+        match format.read(item, &mut left_out)? {
+            Record::Client(client) => self.client = Some(client),
+            Record::User(user) => self.users.push(user),
+            Record::OtherApiKey => self.report.of_other_keys += 1,
+            Record::WithoutFactor if left_out.is_empty() => self.report.without_factor += 1,
+            Record::WithoutFactor => {}
+        }
+        for reason in left_out {
+            self.report.add_unreadable(record, uuid, reason);
+        }
+        Ok(())
+    }
+
+    /// Parses and adds a line of `postern clients export` output.
+    fn add_line(&mut self, mut line: Value, key: &ApiKey, record: &str) -> Result<()> {
+        if let Some(client) = line.get_mut("client").map(Value::take) {
+            let client: PortableClient = serde_json::from_value(client)
+                .map_err(|error| anyhow!("{record}: the client cannot be read: {error}"))?;
+            ensure!(client.key == *key, "{record}: this export belongs to a different API key");
+            self.client = Some(client);
+            return Ok(());
+        }
+        match serde_json::from_value(line) {
+            Ok(user) => self.users.push(user),
+            Err(error) => self.report.add_unreadable(record, None, format!("not a record of a known format: {error}")),
+        }
+        Ok(())
+    }
+}
+
+/// Opens a file, and decompresses it if it has the gzip magic number (RFC 1952 2.3.1).
+fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    let mut file = BufReader::new(File::open(path)?);
+    let is_compressed = file.fill_buf()?.starts_with(&[0x1f, 0x8b]);
+    Ok(if is_compressed { Box::new(BufReader::new(MultiGzDecoder::new(file))) } else { Box::new(file) })
+}
+
+/// The result of an import.
+#[derive(Debug, Default, Serialize)]
+struct Report {
+    dry_run: bool,
+    #[serde(flatten)]
+    imported: ImportSummary,
+    /// The number of records skipped because they belong to other API keys.
+    of_other_keys: u64,
+    /// The number of users without an enrolled factor.
+    without_factor: u64,
+    unread: Vec<UnreadableRecord>,
+}
+
+/// A record, or a security key in a record, that could not be read.
+#[derive(Debug, Serialize)]
+struct UnreadableRecord {
+    /// The file name and 1-based record number.
+    record: String,
+    uuid: Option<String>,
+    why: String,
+}
+
+impl Report {
+    fn add_unreadable(&mut self, record: &str, uuid: Option<&str>, why: String) {
+        self.unread.push(UnreadableRecord { record: record.to_owned(), uuid: uuid.map(str::to_owned), why });
+    }
+
+    fn text(&self) -> String {
+        let Self { dry_run, of_other_keys, without_factor, unread, .. } = self;
+        let ImportSummary { totp, webauthn, existing, left_out } = &self.imported;
+        let users = totp + webauthn;
+        let failed = unread.len() + left_out.len();
+        let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
+        let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
+        let others = [
+            ("Existed already and are unchanged", *existing),
+            ("Without a factor", *without_factor),
+            ("Records of other API keys", *of_other_keys),
+            ("Could not be imported", failed as u64),
+        ];
+        lines.extend(others.iter().filter(|(_, count)| *count > 0).map(|(label, count)| format!("{label}: {count}")));
+        lines.extend(unread.iter().map(|UnreadableRecord { record, uuid, why }| {
+            let uuid = uuid.as_ref().map_or(String::new(), |uuid| format!(", {uuid}"));
+            sanitize(&format!("  {record}{uuid}: {why}"))
+        }));
+        lines.extend(left_out.iter().map(|SkippedItem { uuid, why }| sanitize(&format!("  {uuid}: {why}"))));
+        lines.join("\n") + "\n"
+    }
+}

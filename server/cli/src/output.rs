@@ -1,0 +1,20 @@
+//! Standard output for commands.
+
+use std::fmt;
+use std::io::{self, ErrorKind, Write as _};
+
+/// Like `println!`, with [`print`].
+macro_rules! outln {
+    ($($arguments:tt)+) => {
+        $crate::output::print(format_args!("{}\n", format_args!($($arguments)+)))
+    };
+}
+pub(super) use outln;
+
+/// Like `print!`, but discards the text if the reader has gone, as `head` does after its lines. The command goes on,
+/// so that it leaves no change half made and its exit code keeps its meaning.
+pub(super) fn print(text: impl fmt::Display) {
+    if let Err(error) = write!(io::stdout(), "{text}") {
+        assert!(error.kind() == ErrorKind::BrokenPipe, "cannot write to standard output: {error}");
+    }
+}

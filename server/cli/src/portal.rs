@@ -1,0 +1,62 @@
+//! What the commands need from the composition root, which alone knows all features.
+
+use std::sync::Arc;
+
+use anyhow::Result;
+use async_trait::async_trait;
+use postern_app::admin::AdminService;
+use postern_app::audit::AuditLog;
+use postern_app::backend::Backend;
+use postern_app::clients::Clients;
+use postern_app::directory::DirectorySync;
+use postern_app::maintenance::{Maintenance, Restorer};
+use postern_app::setup::Setup;
+use postern_app::upkeep::Upkeep;
+use postern_backup_files::BackupSource;
+use postern_config::{Config, ConfigSources};
+use postern_core::model::Timestamp;
+use postern_core::seal::MasterBytes;
+use postern_platform::telemetry::Logger;
+use postern_store::OpenStore;
+
+/// Assembles the portal for a command. A command runs on the main thread, so its future need not be `Send`.
+#[async_trait(?Send)]
+pub trait Portal {
+    /// Serves until a signal stops the process. `sources` are read again on `SIGHUP`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the portal cannot start, or loses its store.
+    async fn serve(&self, config: &Config, sources: ConfigSources, logger: Logger) -> Result<()>;
+
+    /// Opens the services without serving. Queued emails are left for the server to send.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or empty, or if the master key is missing or wrong.
+    async fn open(&self, config: &Config) -> Result<OperatorServices>;
+
+    /// Like [`open`](Self::open), but uses a store that is already open.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or cannot be decrypted with `keys`.
+    async fn open_on_store(&self, config: &Config, store: &OpenStore, keys: &[MasterBytes])
+    -> Result<OperatorServices>;
+
+    /// Returns a restorer for the records of all features, or `None` if `keys` is empty.
+    fn restorer(&self, config: &Config, keys: &[MasterBytes], now: Timestamp) -> Option<Restorer>;
+}
+
+/// The services that the commands of operators use.
+pub struct OperatorServices {
+    pub backend: Arc<Backend>,
+    pub admin: AdminService,
+    pub audit: AuditLog,
+    pub clients: Clients,
+    pub directory: DirectorySync,
+    pub maintenance: Maintenance,
+    pub setup: Setup,
+    pub upkeep: Upkeep,
+    pub backup: BackupSource,
+}

@@ -1,0 +1,136 @@
+//! The arguments of `postern quorum …`.
+
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+
+use crate::examples;
+
+#[derive(Debug, Args)]
+#[command(arg_required_else_help = false)]
+pub struct QuorumArgs {
+    #[command(subcommand)]
+    pub(super) command: QuorumCommand,
+    /// The portal's URL [default: the public origin]
+    #[arg(long, value_name = "URL", global = true)]
+    pub(super) portal: Option<String>,
+    /// Prints JSON
+    #[arg(long, global = true)]
+    pub(super) json: bool,
+}
+
+#[derive(Debug, Subcommand)]
+pub(super) enum QuorumCommand {
+    /// Splits a TOTP secret into shares
+    #[command(after_help = examples(&["quorum deal --shares 5 --threshold 3 --out shares"]))]
+    Deal(DealArgs),
+    /// Starts a session with your share
+    #[command(after_help = examples(&["quorum ask --share-file my.share --private-file session.key"]))]
+    Ask(AskArgs),
+    /// Submits your share to another custodian's session
+    #[command(after_help = examples(&["quorum join $SESSION --share-file my.share"]))]
+    Join(JoinArgs),
+    /// Generates a code once enough custodians have joined
+    #[command(after_help = examples(&["quorum code $SESSION --private-file session.key"]))]
+    Code(RequesterArgs),
+    /// Shows how many custodians have joined a session
+    #[command(after_help = examples(&["quorum status $SESSION"]))]
+    Status(SessionArg),
+    /// Ends your session and deletes its shares
+    #[command(after_help = examples(&["quorum end $SESSION --private-file session.key"]))]
+    End(RequesterArgs),
+    /// Checks that custodians still have their shares
+    #[command(subcommand)]
+    #[command(after_help = examples(&["quorum drill status $DRILL"]))]
+    Drill(DrillCommand),
+}
+
+#[derive(Debug, Subcommand)]
+pub(super) enum DrillCommand {
+    /// Answers a drill with your share, which does not leave this machine
+    #[command(after_help = examples(&["quorum drill answer $DRILL --share-file my.share"]))]
+    Answer {
+        #[command(flatten)]
+        drill: DrillArg,
+        /// File with your share [default: prompt or standard input]
+        #[arg(long, value_name = "FILE")]
+        share_file: Option<PathBuf>,
+    },
+    /// Starts a new drill, which all custodians have to answer
+    #[command(after_help = examples(&["quorum drill start $DRILL"]))]
+    Start(DrillArg),
+    /// Shows who has answered
+    #[command(after_help = examples(&["quorum drill status $DRILL"]))]
+    Status(DrillArg),
+}
+
+#[derive(Debug, Args)]
+pub(super) struct SessionArg {
+    /// The session ID or link
+    #[arg(value_name = "SESSION", allow_hyphen_values = true)]
+    pub id: String,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct DrillArg {
+    /// The drill ID or link
+    #[arg(value_name = "DRILL", allow_hyphen_values = true)]
+    pub id: String,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct DealArgs {
+    /// The number of shares, 2 or more
+    #[arg(long, value_name = "NUMBER")]
+    pub shares: u64,
+    /// The number of shares needed to generate a code, 2 or more
+    #[arg(long, value_name = "NUMBER")]
+    pub threshold: u64,
+    /// File with the key in base32 or an otpauth:// link [default: prompt or standard input]
+    #[arg(long, value_name = "FILE")]
+    pub secret_file: Option<PathBuf>,
+    /// File with a public key for each share, one per line. Each share is encrypted for its custodian
+    #[arg(long, value_name = "FILE")]
+    pub recipients: Option<PathBuf>,
+    /// Writes each share to a file in this folder instead of printing it
+    #[arg(long, value_name = "FOLDER")]
+    pub out: Option<PathBuf>,
+    /// Splits the key on this machine, without a portal
+    #[arg(long)]
+    pub offline: bool,
+    /// Also sets up drills for the custodians. The portal then stores a public key for each share
+    #[arg(long)]
+    pub drill: bool,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct AskArgs {
+    /// File with your share [default: prompt or standard input]
+    #[arg(long, value_name = "FILE")]
+    pub share_file: Option<PathBuf>,
+    /// How long the session lasts, 60 to 86400 seconds
+    #[arg(long, value_name = "SECONDS", default_value_t = 3600)]
+    pub ttl: u64,
+    /// Writes the session's private key to this new file instead of printing it
+    #[arg(long, value_name = "FILE")]
+    pub private_file: Option<PathBuf>,
+}
+
+#[derive(Debug, Args)]
+pub(super) struct JoinArgs {
+    #[command(flatten)]
+    pub session: SessionArg,
+    /// File with your share [default: prompt or standard input]
+    #[arg(long, value_name = "FILE")]
+    pub share_file: Option<PathBuf>,
+}
+
+/// The arguments of commands that need the private key of a session.
+#[derive(Debug, Args)]
+pub(super) struct RequesterArgs {
+    #[command(flatten)]
+    pub session: SessionArg,
+    /// File with the session's private key [default: prompt or standard input]
+    #[arg(long, value_name = "FILE")]
+    pub private_file: Option<PathBuf>,
+}

@@ -1,0 +1,89 @@
+//! An HTTP client for `/api/v1/quorum`.
+
+use std::str::FromStr;
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, anyhow, ensure};
+use postern_app::quorum::{DrillId, SessionId};
+use postern_config::PublicOrigin;
+use reqwest::redirect::Policy;
+use reqwest::{Client, Method, RequestBuilder};
+use serde::Deserialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+use tokio::runtime::{self, Runtime};
+
+const TIMEOUT: Duration = Duration::from_secs(30);
+
+pub(super) struct PortalClient {
+    origin: PublicOrigin,
+    http: Client,
+    runtime: Runtime,
+}
+
+/// An error response (RFC 9457).
+#[derive(Debug, Deserialize, thiserror::Error)]
+#[error("{detail}")]
+pub(super) struct Problem {
+    #[serde(rename = "type")]
+    pub kind: String,
+    pub detail: String,
+}
+
+impl PortalClient {
+    pub fn new(origin: PublicOrigin) -> Result<Self> {
+        postern_platform::prepare_tls();
+        // A redirect could send a share to another server.
+        let http = Client::builder().timeout(TIMEOUT).redirect(Policy::none()).build()?;
+        Ok(Self { origin, http, runtime: runtime::Builder::new_current_thread().enable_all().build()? })
+    }
+
+    pub fn session_id(&self, id_or_link: &str) -> Result<SessionId> {
+        self.parse_id(id_or_link, "")
+    }
+
+    pub fn drill_id(&self, id_or_link: &str) -> Result<DrillId> {
+        self.parse_id(id_or_link, "/drills")
+    }
+
+    /// Rejects links to other portals, because the next request may send a share.
+    fn parse_id<T: FromStr>(&self, id_or_link: &str, parent_path: &str) -> Result<T> {
+        let (parent, id) = id_or_link.trim().rsplit_once('/').unwrap_or(("", id_or_link.trim()));
+        let id = id.parse().ok().with_context(|| format!("{id_or_link:?} is neither an id nor a link"))?;
+        ensure!(
+            parent.is_empty() || parent == self.page_url(parent_path),
+            "this link leads to another portal than {}; if you trust it, name it with --portal",
+            self.origin
+        );
+        Ok(id)
+    }
+
+    /// Returns the URL of a page below `/quorum`.
+    pub fn page_url(&self, path: &str) -> String {
+        format!("{}/quorum{path}", self.origin)
+    }
+
+    /// Sends a request and returns the body of a successful response.
+    pub fn send(&self, method: Method, route: &str, body: Option<&Value>) -> Result<String> {
+        let request = self.http.request(method, format!("{}/api/v1/quorum{route}", self.origin));
+        let response = self.runtime.block_on(async {
+            let response = body.iter().fold(request, RequestBuilder::json).send().await?;
+            anyhow::Ok((response.status(), response.text().await?))
+        });
+        let (status, text) = response.map_err(|error| self.error(&format!("does not answer: {error:#}")))?;
+        if status.is_success() {
+            return Ok(text);
+        }
+        let problem = serde_json::from_str::<Problem>(&text);
+        Err(problem.map_or_else(|_| self.error(&format!("answers with status {status}")), Into::into))
+    }
+
+    /// Sends a request and parses the response as JSON.
+    pub fn fetch<T: DeserializeOwned>(&self, method: Method, route: &str, body: Option<&Value>) -> Result<T> {
+        serde_json::from_str(&self.send(method, route, body)?).map_err(|_| self.error("sends no valid JSON"))
+    }
+
+    fn error(&self, reason: &str) -> anyhow::Error {
+        anyhow!("the portal at {} {reason}; use --portal to select another one", self.origin)
+    }
+}

@@ -1,0 +1,337 @@
+//! `postern restore`: restores a backup and its journal, or only checks them.
+
+use std::fs::File;
+use std::io::{BufReader, ErrorKind};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
+use clap::Args;
+use postern_app::audit::Action;
+use postern_app::maintenance::{OpenError, RestorePlan, RestoreReport, Restorer, Snapshot, is_unconverted, undo_move};
+use postern_backup_files::{Decoder, Header, Replay};
+use postern_config::Config;
+use postern_core::model::Timestamp;
+use postern_core::port::{Clock as _, Store, StoredValue};
+use postern_core::seal::MasterBytes;
+use postern_platform::{SystemClock, process};
+use postern_store::{EmbeddedStore, OpenStore};
+
+use super::progress;
+use crate::output::outln;
+use crate::portal::Portal;
+
+/// Subdirectory of the data directory in which the restored store is built.
+const STAGING_DIR: &str = "restoring";
+
+/// The arguments of `postern restore`.
+#[derive(Debug, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
+pub struct RestoreArgs {
+    /// A backup file, or a folder from which to take the newest. The journal in the same folder is replayed
+    #[arg(value_name = "FILE", required_unless_present = "undo_move")]
+    file: Option<PathBuf>,
+    /// Point-in-time recovery of vaults, such as 2027-01-15T08:00:00Z. With --discard-newer, also of accounts and API keys
+    #[arg(long, value_name = "TIME")]
+    at: Option<Timestamp>,
+    /// Ignores the replaced store and changes after --at. Deleted accounts and removed factors come back
+    #[arg(long)]
+    discard_newer: bool,
+    /// Reverts `postern backup --move`. Only safe if the backup was not restored elsewhere
+    #[arg(long, exclusive = true)]
+    undo_move: bool,
+    /// Verifies the backup and its journal without restoring
+    #[arg(long)]
+    check: bool,
+    /// Skips unreadable records and the rest of a damaged journal instead of failing
+    #[arg(long)]
+    partial: bool,
+    /// Replaces an existing store, and keeps its newer accounts, vaults and API keys
+    #[arg(long, conflicts_with = "check")]
+    replace: bool,
+}
+
+/// Restores or checks a backup. Reads and checks everything before it changes anything.
+///
+/// # Errors
+///
+/// Fails if the backup is invalid, a portal is running, or data would be lost without the flag that allows it.
+pub async fn restore(portal: &dyn Portal, config: &Config, args: RestoreArgs) -> Result<()> {
+    let now = SystemClock.now();
+    let Some(path) = &args.file else {
+        undo_move(&*config.store().open().await?.store(), now).await?;
+        outln!("The store can be opened again. Delete the backup that was made with --move.");
+        return Ok(());
+    };
+    let master_keys = config.existing_master_keys()?.ok_or_else(|| config.missing_master_key_error())?;
+    let restorer = portal.restorer(config, &master_keys, now).ok_or_else(|| config.missing_master_key_error())?;
+    let command = Restore { portal, config, args: &args, master_keys, restorer, now };
+    let mut snapshot = command.read(path, args.at)?;
+    let vaults_as_of = snapshot.as_of;
+    if args.at.is_some() && !args.discard_newer {
+        let earlier = std::mem::replace(&mut snapshot, command.read(path, None)?);
+        snapshot.take_vaults_from(earlier);
+    }
+    if args.check {
+        let report = command.plan(snapshot, None).await?.report;
+        outln!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
+        return Ok(());
+    }
+    let as_of = snapshot.as_of;
+    config.make_data_dir()?;
+    let (report, identity) = if config.store().is_shared() {
+        command.restore_in_place(snapshot).await?
+    } else {
+        command.restore_embedded(snapshot).await?
+    };
+    postern_store::write_marker(&config.data_dir, &identity);
+    config.store().chown_files()?;
+    print_report(&report, as_of, vaults_as_of);
+    if args.at.is_some() && !args.discard_newer {
+        outln!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
+    }
+    Ok(())
+}
+
+struct Restore<'a> {
+    portal: &'a dyn Portal,
+    config: &'a Config,
+    args: &'a RestoreArgs,
+    master_keys: Vec<MasterBytes>,
+    restorer: Restorer,
+    now: Timestamp,
+}
+
+impl Restore<'_> {
+    /// Reads a backup and replays its journal, up to `at` or to the end.
+    fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot> {
+        let path = if path.is_dir() { self.newest_backup(path, at)? } else { path.to_owned() };
+        let (header, values) =
+            self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
+        let mut replay = Replay::new(&header);
+        let verify_hash = |hash: &[u8; 32], encrypted_hash: &[u8]| self.restorer.is_authentic(hash, encrypted_hash);
+        if let Err(error) = replay.read(postern_backup_files::parent_dir(&path), at, verify_hash) {
+            self.require_partial_flag(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
+        }
+        let Header { created, version, .. } = &header;
+        outln!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
+        let as_of = replay.as_of;
+        let position = replay.position;
+        if position != header.position {
+            outln!("the journal continues it until {as_of}");
+        }
+        if replay.is_truncated {
+            outln!("the last journal entry is incomplete, as after a crash, and is left out");
+        }
+        let is_move = header.is_move && position == header.position && !self.args.discard_newer;
+        let values = replay.apply_to(values);
+        Ok(Snapshot { values, as_of, position, is_move, rolls_back_vaults: false })
+    }
+
+    fn read_backup(&self, path: &Path, at: Option<Timestamp>) -> Result<(Header, Vec<StoredValue>)> {
+        let file = File::open(path)?;
+        let bar = progress::bar("Reading", file.metadata()?.len());
+        let (mut decoder, header) = Decoder::begin(BufReader::new(bar.wrap_read(file)))?;
+        ensure!(
+            header.store_version != Restorer::STORE_VERSION_OF_0_1_0,
+            "it is from Postern 0.1.0: restore it with Postern 0.2.0, and then install this version again"
+        );
+        ensure!(header.store_version == Restorer::STORE_VERSION, "it needs Postern {}", header.version);
+        if let Some(at) = at {
+            ensure!(header.created_at <= at, "it was made later, at {}", header.created);
+            ensure!(header.position.is_some(), "--at needs a journal, which only the embedded store has");
+        }
+        let mut values = Vec::new();
+        while let Some(page) = decoder.next_values()? {
+            values.extend(page);
+        }
+        let (hash, encrypted_hash) = decoder.end()?;
+        let is_authentic = self.restorer.is_authentic(&hash, &encrypted_hash);
+        ensure!(is_authentic, "it was changed, or was made with another master key than the one given (master_key)");
+        Ok((header, values))
+    }
+
+    /// Returns the latest backup in `dir` created at or before `at`.
+    fn newest_backup(&self, dir: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
+        // After a failed upgrade, the directory also has backups of the newer version.
+        let is_usable = |header: Header| {
+            header.store_version <= Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
+        };
+        let mut backups = postern_backup_files::list_backups(dir)?.into_iter();
+        let newest = backups
+            .rfind(|path| self.args.at.is_none() || postern_backup_files::read_header(path).is_ok_and(is_usable));
+        newest.ok_or_else(|| {
+            let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
+            anyhow!("{} has no backup{before}", dir.display())
+        })
+    }
+
+    /// Fails unless the operator accepts losses with `--partial`.
+    fn require_partial_flag(&self, problem: &str) -> Result<()> {
+        ensure!(self.args.partial, "{problem}. Nothing was changed; use --partial to restore the rest");
+        eprintln!("postern: left out: {problem}");
+        Ok(())
+    }
+
+    async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
+        let old_store = old_store.filter(|_| !self.args.discard_newer);
+        // The revocations in such a store cannot be read, and would be lost. The plan deals with a damaged store.
+        if let Some(store) = old_store
+            && matches!(is_unconverted(store, self.now).await, Ok(true))
+        {
+            bail!(OpenError::Unconverted);
+        }
+
+        let spinner = progress::spinner("Verifying");
+        let plan = self.restorer.plan(snapshot, old_store).await;
+        drop(spinner);
+        ensure!(
+            self.config.is_demo() || !plan.is_of_demo(),
+            "the backup, or the store that continues it, has held the demo's sample company, so only the demo may \
+             restore it. Nothing was changed"
+        );
+        if plan.report.has_diverged {
+            bail!(
+                "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
+                 another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
+            );
+        }
+        plan.report.problems.iter().try_for_each(|problem| self.require_partial_flag(problem))?;
+        if old_store.is_some() && !plan.report.used_newer_store {
+            outln!(
+                "the existing store does not continue this backup, or has a newer format: only its deletions of \
+                 accounts are kept"
+            );
+        }
+        Ok(plan)
+    }
+
+    /// Restores into Redis, which cannot rename a set of keys atomically.
+    async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
+        let open_store = self.config.store().open().await?;
+        let target = open_store.store();
+        let as_of = snapshot.as_of;
+        postern_store::check_no_instances(&*target).await?;
+        let exists = !target.is_empty_except(&[], self.now).await?;
+        if exists && !self.args.replace {
+            bail!("the store is not empty: use --replace, which keeps its newer data");
+        }
+        let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
+        self.write(plan, &open_store, as_of).await
+    }
+
+    /// Builds a new embedded store and renames it into place, so that an interruption leaves the old store intact.
+    async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String)> {
+        let dir = &self.config.data_dir;
+        let as_of = snapshot.as_of;
+        let mut existing = None;
+        if self.config.store().exists() {
+            ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", dir.display());
+            // A store that is in use or belongs to another user must not be mistaken for a damaged one.
+            drop(EmbeddedStore::lock(dir)?);
+            existing = EmbeddedStore::open(dir).inspect_err(|error| eprintln!("postern: {error}")).ok();
+            snapshot.is_move &= existing.is_some();
+        }
+        let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await;
+        if let Some(existing) = existing {
+            existing.abandon();
+        }
+        let plan = plan?;
+        let lock = (self.args.replace && self.config.store().exists()).then(|| EmbeddedStore::lock(dir));
+        let lock = lock.transpose()?;
+
+        let staging = self.staging_config();
+        match std::fs::remove_dir_all(&staging.data_dir) {
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
+            _ => staging.make_data_dir()?,
+        }
+        let result = async {
+            let outcome = self.write(plan, &staging.store().open().await?, as_of).await?;
+            if lock.is_some() {
+                outln!("the previous store is kept as {}", EmbeddedStore::preserve(dir, self.now)?.display());
+            } else if self.config.store().exists() {
+                bail!("a portal was started during the restore: stop it, and use --replace");
+            }
+            std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(dir))?;
+            File::open(dir)?.sync_all()?;
+            Ok(outcome)
+        }
+        .await;
+        // If this fails, the next restore removes the directory.
+        let _ = std::fs::remove_dir_all(&staging.data_dir);
+        result
+    }
+
+    /// Returns a configuration that uses the staging directory, which lacks the old store's ID file.
+    fn staging_config(&self) -> Config {
+        let mut config = self.config.clone();
+        config.data_dir.push(STAGING_DIR);
+        config
+    }
+
+    /// Returns the report and the identity of the restored store.
+    async fn write(&self, plan: RestorePlan, target: &OpenStore, as_of: Timestamp) -> Result<(RestoreReport, String)> {
+        let bar = progress::bar("Restoring", 1);
+        let on_progress = |written, total| {
+            bar.set_length(total as u64);
+            bar.set_position(written as u64);
+        };
+        let report = plan.write(&*target.store(), on_progress).await?;
+        drop(bar);
+        let _spinner = progress::spinner("Updating indexes");
+        let services = self.portal.open_on_store(&self.staging_config(), target, &self.master_keys).await?;
+        let source = match (report.is_move, report.used_newer_store) {
+            (true, _) => "migration",
+            (false, true) => "backup and newer store",
+            (false, false) => "backup",
+        };
+        let event = services.admin.for_command(&process::current_operator()).event(Action::StoreRestored);
+        services.audit.record(event.detail(format!("{source}, as of {}", as_of.rfc3339()))).await?;
+        services.maintenance.complete_restore(&report, as_of).await?;
+        Ok((report, services.maintenance.store_identity().to_owned()))
+    }
+}
+
+fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestamp) {
+    outln!("Restored. All users must sign in again.");
+    if report.is_move {
+        outln!(
+            "Recovery codes, app passwords and HOTP counters are unchanged. Delete the backup that was made with --move."
+        );
+        return;
+    }
+    outln!("Every enabled account gets an email when the portal starts.");
+    outln!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
+    outln!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
+    outln!("Records that stay deleted: {}", report.deleted_records);
+    if report.used_newer_store {
+        outln!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
+        if report.accounts_from_backup.is_empty() && report.records_from_backup.is_empty() {
+            outln!("API keys and their users were kept too. No revocation in that store was undone.");
+            return;
+        }
+        outln!("Missing or unreadable in the newer store, and taken from the backup:");
+        for address in &report.accounts_from_backup {
+            outln!("  account {}", address.normalized());
+        }
+        for (kind, count) in &report.records_from_backup {
+            outln!("  {kind} records: {count}");
+        }
+    }
+    outln!(
+        "Accounts taken from the backup: {}. Their recovery codes, app passwords, admin tokens and trusted browsers are \
+         revoked.\n\
+         For everything taken from the backup, changes after {as_of} are lost:\n\
+         - Accounts that were disabled later are enabled again, and revoked roles are granted again.\n\
+         - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
+         - An account that enrolled its first second factor later opens with an email code alone.\n\
+         - Disabled, rotated or deleted API keys, their removed users, and used or revoked invitations may work again.\n\
+         - Removed applications, their replaced secrets, and OpenID Connect signing keys that were rotated are in use \
+         again.\n\
+         Repeat these changes before you start the portal, so that people who have left get no access and no email.\n\
+         `postern accounts list`, `postern clients list` and `postern apps list` show the current state.",
+        report.accounts_from_backup.len()
+    );
+    if !report.used_newer_store {
+        outln!("Accounts that were created later are lost, and their addresses are free for sign-up.");
+    }
+}

@@ -1,0 +1,388 @@
+//! The configuration, merged from flags, the environment and a TOML file, and validated as a whole.
+//!
+//! To add a setting, add a field to [`Config`] or to one of its sections, or to [`Settings`] if a use case or a page reads
+//! it. The environment variable, the flag, `--help` and the table in `docs/reference/configuration.md` are derived
+//! from that declaration.
+//!
+//! May use the crates whose settings it fills in: `postern-identity`, `postern-directory`, `postern-store` and
+//! `postern-platform`.
+
+mod apps;
+mod backup;
+pub mod distinguished_name;
+mod files;
+mod gate;
+mod ldap;
+mod mail;
+mod master_keys;
+mod origin;
+mod parse;
+mod redis;
+mod sources;
+mod table;
+mod tls;
+
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
+use std::net::SocketAddr;
+use std::os::unix::fs::{DirBuilderExt as _, PermissionsExt as _};
+use std::path::PathBuf;
+use std::sync::LazyLock;
+use std::time::Duration;
+use std::{fs, io};
+
+use ipnet::IpNet;
+use postern_app::applications::{Declarations, GateSettings};
+use postern_app::branding::{Accent, Branding, Logo};
+use postern_app::settings;
+pub use postern_app::settings::{ConfigErrors, Secrecy, Setting};
+use postern_app::settings::{RawValues, Settings, Source, computed, list, optional, setting};
+use postern_core::model::Secret;
+use postern_core::port::Entropy;
+use postern_core::seal::{MasterBytes, PasswordHash};
+use postern_platform::telemetry::LogFormat;
+use postern_store::{RedisSettings, StoreConfig};
+
+pub use apps::ConfiguredApps;
+pub use backup::{BackupSettings, Retention};
+pub use ldap::{LdapKind, LdapSettings};
+pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings, is_loopback_host};
+pub use master_keys::{MasterKeyError, MasterKeys, new_master_key, parse as parse_master_keys};
+pub use origin::PublicOrigin;
+pub use parse::log_filter;
+use parse::{days, duration, integer, one_of, zero_disables};
+pub use sources::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE};
+pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
+
+/// All settings, in the order of their declaration.
+pub static SETTINGS: LazyLock<Vec<Setting>> = LazyLock::new(|| Config::section().settings);
+
+settings! {
+    /// The validated configuration. `Debug` redacts secrets.
+    #[derive(Clone, Debug)]
+    pub struct Config {
+        /// IP address and port to listen on.
+        pub address: SocketAddr = setting("address", "127.0.0.1:3000", parse::socket_address),
+        /// Origin that browsers use: scheme, host and port. Must be https unless the host is localhost. Security keys
+        /// are bound to its host.
+        pub public_origin: PublicOrigin = setting("public_origin", "http://localhost:3000", PublicOrigin::parse),
+        /// Directory for the embedded store and a generated master key.
+        pub data_dir: PathBuf = setting("data_dir", "data", parse::directory),
+        /// Base64 of 32 random bytes. Separate several keys with commas or line breaks, newest first. Required unless
+        /// the public origin is localhost.
+        pub master_keys: MasterKeys = optional("master_key", master_keys::parse)
+            .allow_array()
+            .confidential(Secrecy::Secret)
+            .validate(master_keys::validate),
+        /// `redis://`, `rediss://`, `redis-sentinel://` or `redis-cluster://` URL. If unset, the embedded store is
+        /// used.
+        pub redis_url: Option<Secret<String>> = optional("redis.url", redis::parse_url).confidential(Secrecy::Sensitive),
+        pub redis: RedisSettings = redis::section(),
+        pub mail: Mail = mail::section(),
+        pub tls: Option<TlsSettings> = tls::section(),
+        /// IP addresses or CIDR ranges of reverse proxies whose `X-Forwarded-For` is trusted.
+        pub trusted_proxies: Vec<IpNet> = list("trusted_proxies", parse::proxy_network),
+        /// Maximum number of open connections: 8 to 65536. One network may use an eighth (at least 16), and an IPv6 /48
+        /// four times that. Behind a trusted proxy, this share limits each client's concurrent requests instead.
+        pub max_connections: usize = setting("limits.connections", "2048", integer(8..=65_536)),
+        pub connections: ConnectionLimits = ConnectionLimits::section(),
+        /// How long to keep serving after a shutdown signal while `/readyz` returns 503: 0s to 10m.
+        pub drain: Duration = setting("drain", "0s", duration(0..=600, "s")),
+        /// Front page: `sign-in`, or `walkthrough`, which is otherwise at `/try`. The demo always uses the walkthrough.
+        pub front: FrontPage = setting(
+            "portal.front",
+            "sign-in",
+            one_of([("sign-in", FrontPage::SignIn), ("walkthrough", FrontPage::Walkthrough)]),
+        ),
+        pub branding: Branding = BrandingSection::section()
+            .validate(|BrandingSection { logo, logo_dark, accent }, reader| {
+                reader.require_with("portal.logo_file", "portal.logo_dark_file");
+                Some(Branding { logo, logo_dark, accent })
+            }),
+        /// Number of time steps that a TOTP code may be early or late: 0 or 1.
+        pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
+        /// What use cases and pages read. The fields that are not settings of their own are set when the services are opened.
+        pub settings: Settings = Settings::section(),
+        /// Additional host names, such as `postern`, on any port. They serve only `/api/v1/mfa`, `/api/v1/vault`,
+        /// `/api/v1/quorum` and the endpoints of OpenID Connect that programs call.
+        pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
+        /// Value of `x-api-key` that is required to request and activate API keys: at least 16 characters. If unset,
+        /// anyone can request one.
+        pub gateway_key: Option<Secret<String>> =
+            optional("clients.gateway_key", parse::header_secret).confidential(Secrecy::Secret),
+        /// Storage quota of all vaults together, in bytes: up to 1 TiB. 0 rejects new entries.
+        pub vault_max_bytes: u64 = setting("vault.max_bytes", "536870912", integer(0..=1 << 40)),
+        /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
+        pub unused_vault_ttl: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
+        pub gate: GateSettings = gate::section(),
+        /// The `[[apps]]` tables, which are not settings. [`Self::load`] reads them.
+        pub apps: ConfiguredApps = computed(|_| ConfiguredApps::default()),
+        pub ldap: Option<LdapSettings> = ldap::section(),
+        pub backup: Option<BackupSettings> = backup::section(),
+        /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
+        pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
+        /// IP address and port for Prometheus `/metrics`, which is unauthenticated. If unset, metrics are disabled.
+        pub metrics_address: Option<SocketAddr> =
+            optional("metrics.address", parse::socket_address).validate(|metrics, reader| {
+                if metrics == origin::listen_address(reader) && metrics.is_some_and(|metrics| metrics.port() != 0) {
+                    reader.error("metrics.address", "must differ from address");
+                }
+                Some(metrics)
+            }),
+        pub admin: Option<AdminCredentials> = AdminSection::section().validate(|AdminSection { user, password }, reader| {
+            reader.require_with("admin.password_hash", "admin.user");
+            reader.require_with("admin.user", "admin.password_hash");
+            Some(user.zip(password).map(|(user, password)| AdminCredentials { user, password }))
+        }),
+        /// Log filter: `error`, `warn`, `info`, `debug`, `trace`, or a list of `target=level`.
+        pub log: String = setting("log", "info", log_filter).allow_array(),
+        /// `pretty`, `json`, or `auto`, which is pretty on a terminal and JSON otherwise.
+        pub log_format: LogFormat = setting(
+            "log_format",
+            "auto",
+            one_of([("auto", LogFormat::Auto), ("pretty", LogFormat::Pretty), ("json", LogFormat::Json)]),
+        ),
+        raw: RawValues = computed(|reader| reader.values.clone()),
+        ignored_variables: Vec<String> = computed(|reader| reader.ignored_variables.clone()),
+    }
+}
+
+settings! {
+    /// The timeouts and limits of one connection.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct ConnectionLimits {
+        /// Timeout for receiving request headers: 1s to 1h.
+        pub header: Duration = setting("limits.header_timeout", "10s", duration(1..=3600, "s")),
+        /// Timeout for receiving a request body: 1s to 1h.
+        pub body: Duration = setting("limits.body_timeout", "30s", duration(1..=3600, "s")),
+        /// Keep-alive timeout: 1s to 1h. A reverse proxy should use a shorter one.
+        pub idle: Duration = setting("limits.idle_timeout", "75s", duration(1..=3600, "s")),
+        /// Timeout for the peer to receive the next 512 KiB of a response.
+        pub write: Duration = computed(|_| Duration::from_secs(30)),
+        /// How long unread input is discarded before closing, so that the peer still receives the response.
+        pub linger: Duration = computed(|_| Duration::from_secs(2)),
+        /// How long an open connection may take to send one more request after shutdown has begun.
+        pub last_request: Duration = computed(|_| Duration::from_secs(1)),
+        /// Maximum number of requests per connection: 1 to 1000000.
+        pub requests: usize = setting("limits.requests_per_connection", "10000", integer(1..=1_000_000)),
+        /// Maximum number of concurrent HTTP/2 streams per connection: 1 to 1000.
+        pub streams: u32 = setting("limits.http2_streams", "64", integer(1..=1000)),
+        /// Maximum number of HTTP/2 streams that a client may reset before they are accepted (CVE-2023-44487): 1 to
+        /// 1000.
+        pub resets: usize = setting("limits.http2_resets", "20", integer(1..=1000)),
+    }
+}
+
+impl Default for ConnectionLimits {
+    fn default() -> Self {
+        static DEFAULT: LazyLock<ConnectionLimits> = LazyLock::new(|| ConnectionLimits::section().default_value());
+        *DEFAULT
+    }
+}
+
+settings! {
+    struct BrandingSection {
+        /// PNG, JPEG or SVG image of at most 256 KiB, shown on pages and in emails.
+        logo: Option<Logo> = optional("portal.logo_file", parse::logo),
+        /// Image that replaces `portal.logo_file` on pages in the dark theme. If unset, the logo gets a light background.
+        logo_dark: Option<Logo> = optional("portal.logo_dark_file", parse::logo),
+        /// Colour of links and buttons, such as `#0e6656`. It needs a contrast of 4.5:1 with the light page.
+        accent: Option<Accent> = optional("portal.accent", parse::accent),
+    }
+}
+
+settings! {
+    struct AdminSection {
+        /// User name for the status routes of `/api/v1/admin`. If unset, they are disabled.
+        user: Option<String> = optional("admin.user", parse::name(300)),
+        /// Argon2id hash of the admin password, from `postern hash-password`. Required with `admin.user`.
+        password: Option<PasswordHash> =
+            optional("admin.password_hash", parse::password_hash).confidential(Secrecy::Secret),
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FrontPage {
+    SignIn,
+    Walkthrough,
+}
+
+/// Who may use the status routes of the admin API.
+#[derive(Clone, Debug)]
+pub struct AdminCredentials {
+    pub user: String,
+    pub password: PasswordHash,
+}
+
+/// Error returned when the data directory cannot be created.
+#[derive(Debug, thiserror::Error)]
+#[error("cannot create data_dir {0}: {1}")]
+pub struct DataDirError(PathBuf, io::Error);
+
+impl Config {
+    /// Returns the rules of the gate and the `[[apps]]`.
+    pub fn declarations(&self) -> Declarations {
+        Declarations { gate: self.gate.clone(), applications: self.apps.applications.clone() }
+    }
+
+    /// Merges, parses and validates the configuration.
+    ///
+    /// # Errors
+    ///
+    /// Returns every unknown, invalid, missing or conflicting setting and every unreadable file.
+    pub fn load(sources: &ConfigSources) -> Result<Self, ConfigErrors> {
+        let (mut reader, file) = sources::merge(sources, &SETTINGS);
+        let config = Self::section().read(&mut reader);
+        let apps = file.map(|file| ConfiguredApps::read(&file, &mut reader.errors)).unwrap_or_default();
+        match config {
+            Some(config) if reader.errors.0.is_empty() => Ok(Self { apps, ..config }),
+            _ => Err(reader.errors),
+        }
+    }
+
+    /// Loads only the public origin, ignoring errors in other settings.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the public origin is invalid.
+    pub fn public_origin(sources: &ConfigSources) -> Result<PublicOrigin, ConfigErrors> {
+        let (mut reader, _) = sources::merge(sources, &SETTINGS);
+        reader.errors.0.clear();
+        reader.parse("public_origin", PublicOrigin::parse).ok_or(reader.errors)
+    }
+
+    /// Loads only the mail settings, ignoring errors in other settings.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a mail setting is invalid or missing.
+    pub fn mail(sources: &ConfigSources) -> Result<Mail, ConfigErrors> {
+        let (mut reader, _) = sources::merge(sources, &SETTINGS);
+        reader.errors.0.clear();
+        mail::section().read(&mut reader).filter(|_| reader.errors.0.is_empty()).ok_or(reader.errors)
+    }
+
+    /// Merges the sources without parsing the values.
+    pub fn raw_values(sources: &ConfigSources) -> RawValues {
+        sources::merge(sources, &SETTINGS).0.values
+    }
+
+    /// Returns which store is configured.
+    pub fn store(&self) -> StoreConfig<'_> {
+        StoreConfig { data_dir: &self.data_dir, redis_url: self.redis_url.as_ref(), redis: &self.redis }
+    }
+
+    pub fn is_demo(&self) -> bool {
+        matches!(self.mail, Mail::Demo)
+    }
+
+    pub fn certificate_files(&self) -> Option<&CertificateFiles> {
+        match &self.tls.as_ref()?.certificate {
+            CertificateSource::Files(files) => Some(files),
+            CertificateSource::Acme(_) => None,
+        }
+    }
+
+    /// Creates the data directory with mode 0700, unless it exists.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the directory cannot be created.
+    pub fn make_data_dir(&self) -> Result<(), DataDirError> {
+        let created = fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.data_dir);
+        created.map_err(|error| DataDirError(self.data_dir.clone(), error))
+    }
+
+    pub fn needs_data_dir(&self) -> bool {
+        self.redis_url.is_none() || matches!(self.master_keys, MasterKeys::Generated)
+    }
+
+    /// Returns the master keys, newest first. Generates one if none is configured or stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the key file is malformed or cannot be read or created.
+    pub fn master_keys(&self, entropy: &dyn Entropy) -> Result<Vec<MasterBytes>, MasterKeyError> {
+        if self.existing_master_keys()?.is_none() {
+            let path = self.master_key_path();
+            self.make_data_dir()
+                .map_err(io::Error::other)
+                .and_then(|()| master_keys::generate(&self.data_dir, &path, entropy))
+                .map_err(|error| MasterKeyError { path, error })?;
+        }
+        self.existing_master_keys()?.ok_or_else(|| self.missing_master_key_error())
+    }
+
+    /// Returns the existing master keys, or `None` if the first start would generate one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the key file is malformed or unreadable.
+    pub fn existing_master_keys(&self) -> Result<Option<Vec<MasterBytes>>, MasterKeyError> {
+        let path = self.master_key_path();
+        match &self.master_keys {
+            MasterKeys::Configured(keys) => Ok(Some(keys.clone())),
+            MasterKeys::Generated => master_keys::read(&path).map_err(|error| MasterKeyError { path, error }),
+        }
+    }
+
+    /// Returns the error for an encrypted store whose master key is missing.
+    pub fn missing_master_key_error(&self) -> MasterKeyError {
+        let message = "not found; set master_key to the store's key, or data_dir to the directory that contains it";
+        MasterKeyError { path: self.master_key_path(), error: io::Error::other(message) }
+    }
+
+    fn master_key_path(&self) -> PathBuf {
+        self.data_dir.join("master.key")
+    }
+
+    /// Returns the secret files that are group- or world-accessible.
+    pub fn exposed_secret_files(&self) -> BTreeSet<PathBuf> {
+        let configured = SETTINGS.iter().filter_map(|setting| match self.raw.get(setting.name.as_str())? {
+            (path, _) if setting.file_for.is_some() => Some(PathBuf::from(path.expose().trim())),
+            (_, Source::File { path, .. }) if self.is_inline_secret(setting) => Some(path.clone()),
+            _ => None,
+        });
+        configured
+            .chain(matches!(self.master_keys, MasterKeys::Generated).then(|| self.master_key_path()))
+            .chain(self.certificate_files().map(|files| files.key.clone()))
+            .chain(self.redis.key_file.clone())
+            .chain(self.apps.secret_files.iter().cloned())
+            // systemd protects credentials with an ACL, which shows up in the group bits.
+            .filter(|path| !path.starts_with("/run/credentials"))
+            .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))
+            .collect()
+    }
+
+    /// Returns whether a setting is confidential, and was not read from the file that its `_file` setting names.
+    fn is_inline_secret(&self, setting: &Setting) -> bool {
+        setting.secrecy != Secrecy::Public && !self.raw.contains_key(format!("{}_file", setting.name).as_str())
+    }
+
+    /// Returns the names of the settings whose values differ in `other`.
+    pub fn differences(&self, other: &Self) -> Vec<&'static str> {
+        let text = |config: &Self, name: &str| config.raw.get(name).map(|(text, _)| text.clone());
+        let names = SETTINGS.iter().map(|setting| setting.name.as_str());
+        names.filter(|name| text(self, name) != text(other, name)).collect()
+    }
+
+    /// Returns one line per setting with its name, value and source. Secrets are redacted.
+    pub fn effective(&self) -> String {
+        let width = SETTINGS.iter().map(|setting| setting.name.len()).max().unwrap_or(0);
+        let generated = format!("(stored in {})", self.master_key_path().display());
+        let mut lines = String::new();
+        for Setting { name, secrecy, .. } in SETTINGS.iter() {
+            let (value, source) = match self.raw.get(name.as_str()) {
+                Some((text, source)) if *secrecy == Secrecy::Public => (text.expose().as_str(), source),
+                Some((_, source)) => ("(set)", source),
+                None if name == "master_key" => (generated.as_str(), &Source::Default),
+                None => ("(not set)", &Source::Default),
+            };
+            let _ = writeln!(lines, "{name:width$}  {value}  [{source}]");
+        }
+        if !self.ignored_variables.is_empty() {
+            let _ = writeln!(lines, "ignored service link variables: {}", self.ignored_variables.join(", "));
+        }
+        lines
+    }
+}

@@ -1,0 +1,195 @@
+//! The SMTP server and the sender address.
+
+use std::net::IpAddr;
+
+use lettre::message::Mailbox;
+use lettre::transport::smtp::client::Certificate;
+use percent_encoding::percent_decode_str;
+use postern_app::settings;
+use postern_app::settings::{Field, ParseResult, Reader, Secrecy, expected, optional};
+use postern_core::model::{EmailAddress, Secret};
+use url::Url;
+
+use super::origin::{listen_address, public_origin};
+use super::parse;
+
+settings! {
+    struct MailSection {
+        /// SMTP server: `smtps://user:password@host` or `smtp://user:password@host:587?tls=required`. Plain `smtp://`
+        /// is allowed for localhost only. If unset, Postern runs as a demo on localhost.
+        server: Option<SmtpServer> = optional("smtp.url", SmtpServer::parse).confidential(Secrecy::Sensitive),
+        /// PEM file with additional CA certificates for the SMTP server.
+        extra_roots: Option<Vec<u8>> = optional("smtp.ca_file", read_certificates),
+        /// Sender address: `name@example.org` or `Name <name@example.org>`. Required with `smtp.url`.
+        from: Option<Mailbox> = optional("mail.from", parse_sender),
+    }
+}
+
+/// How emails are delivered.
+#[derive(Clone, Debug)]
+pub enum Mail {
+    /// Emails go to the demo outbox. Requires a loopback origin and a loopback listen address.
+    Demo,
+    Smtp(Box<SmtpSettings>),
+}
+
+#[derive(Clone, Debug)]
+pub struct SmtpSettings {
+    pub server: SmtpServer,
+    pub from: Mailbox,
+    /// CA certificates in PEM format that are trusted in addition to the system's.
+    pub extra_roots: Option<Vec<u8>>,
+    pub ehlo_name: String,
+}
+
+#[derive(Clone, Debug)]
+pub struct SmtpServer {
+    /// A host name, or an IP address without brackets.
+    pub host: String,
+    pub port: u16,
+    pub encryption: SmtpEncryption,
+    /// User name and password.
+    pub credentials: Option<(String, Secret<String>)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmtpEncryption {
+    /// Implicit TLS (RFC 8314 §3.3).
+    Tls,
+    /// Mandatory STARTTLS.
+    StartTls,
+    /// Plaintext; allowed for localhost only.
+    None,
+}
+
+pub(super) fn section() -> Field<Mail> {
+    MailSection::section().validate(|MailSection { server, extra_roots, from }, reader| {
+        if !reader.is_set("smtp.url") {
+            return validate_demo(reader);
+        }
+        reader.require_with("mail.from", "smtp.url");
+        let server = server?;
+        if server.encryption != SmtpEncryption::None && extra_roots.is_none() && !parse::has_system_roots() {
+            reader.error("smtp.url", parse::NO_SYSTEM_ROOTS);
+        }
+        let ehlo_name = public_origin(reader)?.host().to_owned();
+        Some(Mail::Smtp(Box::new(SmtpSettings { server, from: from?, extra_roots, ehlo_name })))
+    })
+}
+
+/// The demo shows codes to whoever requests them, so it must not be reachable from other machines.
+fn validate_demo(reader: &mut Reader) -> Option<Mail> {
+    let origin = public_origin(reader)?;
+    let address = listen_address(reader)?;
+    let reason = match (origin.is_loopback(), address.ip().to_canonical().is_loopback()) {
+        (true, true) => return Some(Mail::Demo),
+        (false, _) => format!("for localhost only, not for {origin}"),
+        (true, false) => format!("that may not listen on {address}"),
+    };
+    reader.error("smtp.url", format!("required; without it Postern is a demo {reason}"));
+    None
+}
+
+impl SmtpServer {
+    fn parse(text: &str) -> ParseResult<Self> {
+        let invalid = |reason: &str| {
+            format!("{reason}; expected smtps://user:password@host or smtp://user:password@host:587?tls=required")
+        };
+        let url = Url::parse(text).map_err(|error| invalid(&error.to_string()))?;
+        let host = url.host_str().filter(|host| !host.is_empty()).ok_or_else(|| invalid("missing host"))?;
+        let host = host.trim_matches(['[', ']']).to_owned();
+        if !matches!(url.path(), "" | "/") || url.fragment().is_some() {
+            return Err(invalid("unexpected path or fragment (percent-encode special characters)"));
+        }
+        let decode = |part| {
+            percent_decode_str(part).decode_utf8().map(String::from).map_err(|_| invalid("credentials are not UTF-8"))
+        };
+        let credentials = match (url.username(), url.password()) {
+            ("", None) => None,
+            ("", _) | (_, None) => return Err(invalid("missing user or password")),
+            (user, Some(password)) => Some((decode(user)?, decode(password)?.into())),
+        };
+        let (encryption, default_port) = match (url.scheme(), url.query().unwrap_or_default()) {
+            ("smtps", "" | "tls=required") => (SmtpEncryption::Tls, 465),
+            ("smtp", "tls=required") => (SmtpEncryption::StartTls, 587),
+            ("smtp", "") if is_loopback_host(&host) => (SmtpEncryption::None, 25),
+            ("smtp", "") => return Err(invalid(&format!("would send codes to {host} unencrypted"))),
+            _ => return Err(invalid("unsupported scheme or option")),
+        };
+        Ok(Self { host, port: url.port().unwrap_or(default_port), encryption, credentials })
+    }
+}
+
+/// Returns whether a host name, or an IP address without brackets, means this machine.
+pub fn is_loopback_host(host: &str) -> bool {
+    host.eq_ignore_ascii_case("localhost") || host.parse::<IpAddr>().is_ok_and(|ip| ip.to_canonical().is_loopback())
+}
+
+fn parse_sender(text: &str) -> ParseResult<Mailbox> {
+    let sender = text.parse().ok().and_then(|Mailbox { name, email }| {
+        let address: EmailAddress = email.to_string().parse().ok()?;
+        Some(Mailbox::new(name, address.to_punycode().parse().ok()?))
+    });
+    sender.ok_or_else(|| expected("name@example.org or Name <name@example.org>", text))
+}
+
+fn read_certificates(path: &str) -> ParseResult<Vec<u8>> {
+    let pem = std::fs::read(path).map_err(|error| format!("cannot read {path}: {error}"))?;
+    if !String::from_utf8_lossy(&pem).contains("-----BEGIN CERTIFICATE-----") || Certificate::from_pem(&pem).is_err() {
+        return Err(expected("a PEM file with certificates", path));
+    }
+    Ok(pem)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn smtp_url_requires_tls_except_on_loopback() {
+        for (url, encryption, host, port) in [
+            ("smtps://ada:pa%40ss@mail.example.org", SmtpEncryption::Tls, "mail.example.org", 465),
+            ("smtp://mail.example.org?tls=required", SmtpEncryption::StartTls, "mail.example.org", 587),
+            ("smtp://localhost:1025", SmtpEncryption::None, "localhost", 1025),
+            ("smtp://127.0.0.1", SmtpEncryption::None, "127.0.0.1", 25),
+            ("smtp://[::1]:1025", SmtpEncryption::None, "::1", 1025),
+        ] {
+            let server = SmtpServer::parse(url).expect(url);
+            assert_eq!((server.encryption, server.host.as_str(), server.port), (encryption, host, port), "{url}");
+        }
+        for url in [
+            "smtp://mail.example.org",
+            "smtp://192.0.2.1:25",
+            "smtp://localhost.example.org",
+            "smtp://127.0.0.1.example.org",
+            "smtp://mail.example.org?tls=opportunistic",
+            "smtps://mail.example.org?tls=none",
+            "smtps://ada@mail.example.org",
+            "smtps://mail.example.org/path",
+            "https://mail.example.org",
+            "mail.example.org",
+        ] {
+            SmtpServer::parse(url).expect_err(url);
+        }
+    }
+
+    #[test]
+    fn smtp_password_is_percent_decoded_and_redacted_in_debug() {
+        let server = SmtpServer::parse("smtps://ada%40example.org:p%C3%A4ss%2Fw@mail.example.org").expect("a server");
+        assert!(!format!("{server:?}").contains("ss/w"));
+        let (user, password) = server.credentials.expect("a login");
+        assert_eq!((user.as_str(), password.expose().as_str()), ("ada@example.org", "p\u{e4}ss/w"));
+    }
+
+    #[test]
+    fn sender_is_one_address_with_optional_display_name() {
+        let sender = parse_sender("Postern <mfa@example.org>").expect("a sender");
+        assert_eq!((sender.name.as_deref(), sender.email.domain()), (Some("Postern"), "example.org"));
+        assert_eq!(parse_sender("mfa@example.org").expect("a sender").name, None);
+        for bad in
+            ["Postern", "mfa@localhost", "a@example.org, b@example.org", "A <a@example.org>\r\nBcc: b@example.org"]
+        {
+            parse_sender(bad).expect_err(bad);
+        }
+    }
+}

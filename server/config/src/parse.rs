@@ -1,0 +1,100 @@
+//! Parsers for the values of the server's own settings, besides the general ones. Input is already trimmed.
+
+use std::net::{IpAddr, SocketAddr};
+use std::path::PathBuf;
+
+use fred::rustls_native_certs::load_native_certs;
+use ipnet::IpNet;
+use postern_app::branding::{Accent, Logo};
+pub(super) use postern_app::settings::parse::{days, duration, from_str, integer, line, name, one_of, zero_disables};
+use postern_app::settings::{ParseResult, expected};
+use postern_core::model::Secret;
+use postern_core::seal::PasswordHash;
+
+pub(super) const NO_SYSTEM_ROOTS: &str =
+    "cannot load the system's CA certificates for TLS; install the package ca-certificates or set SSL_CERT_FILE";
+
+const MIN_SECRET_LEN: usize = 16;
+
+pub(super) fn socket_address(text: &str) -> ParseResult<SocketAddr> {
+    from_str("an IP address and port such as 127.0.0.1:3000 or [::]:3000")(text)
+}
+
+pub(super) fn file(text: &str) -> ParseResult<PathBuf> {
+    Some(PathBuf::from(text)).filter(|path| path.is_file()).ok_or_else(|| expected("an existing file", text))
+}
+
+pub(super) fn logo(path: &str) -> ParseResult<Logo> {
+    let content = std::fs::read(file(path)?).map_err(|error| format!("cannot read {path}: {error}"))?;
+    Logo::new(&content).map_err(|error| error.to_string())
+}
+
+pub(super) fn accent(text: &str) -> ParseResult<Accent> {
+    text.parse::<Accent>().map_err(|error| error.to_string())
+}
+
+/// Parses the path of a directory, which need not exist yet.
+pub(super) fn directory(text: &str) -> ParseResult<PathBuf> {
+    let path = PathBuf::from(text);
+    if path.exists() && !path.is_dir() { Err(expected("a directory", text)) } else { Ok(path) }
+}
+
+pub(super) fn has_system_roots() -> bool {
+    !load_native_certs().certs.is_empty()
+}
+
+pub(super) fn proxy_network(text: &str) -> ParseResult<IpNet> {
+    let address = text.parse::<IpAddr>().map(|address| IpNet::from(address.to_canonical()));
+    match address.or_else(|_| text.parse::<IpNet>()) {
+        Ok(network) if network.prefix_len() == 0 => Err(format!("{text:?} would let any client spoof its address")),
+        Ok(network) => Ok(network.trunc()),
+        Err(_) => Err(expected("an IP address or a CIDR range", text)),
+    }
+}
+
+pub(super) fn host_name(text: &str) -> ParseResult<String> {
+    let name = text.to_ascii_lowercase();
+    let is_host = url::Url::parse(&format!("http://{name}/")).is_ok_and(|url| url.host_str() == Some(&name));
+    if is_host && !name.contains('*') { Ok(name) } else { Err(expected("a host name without scheme or port", text)) }
+}
+
+/// Parses a secret that is sent in a request header.
+pub(super) fn header_secret(text: &str) -> ParseResult<Secret<String>> {
+    if text.len() < MIN_SECRET_LEN || !text.bytes().all(|byte| byte.is_ascii_graphic()) {
+        return Err(format!("expected at least {MIN_SECRET_LEN} ASCII characters without spaces"));
+    }
+    Ok(Secret::new(text.to_owned()))
+}
+
+pub(super) fn password_hash(text: &str) -> ParseResult<PasswordHash> {
+    PasswordHash::parse(text)
+        .map_err(|error| format!("{error}; use the output of `postern hash-password`, single-quoted in a shell"))
+}
+
+/// Parses a `Targets` filter of `tracing-subscriber` or a Python `logging` level name.
+///
+/// # Errors
+///
+/// Fails if a part of the list is neither a level nor `target=level`.
+pub fn log_filter(text: &str) -> Result<String, String> {
+    let filter = match text.trim() {
+        "CRITICAL" | "ERROR" => "error",
+        "WARNING" => "warn",
+        "INFO" => "info",
+        "DEBUG" => "debug",
+        filter => filter,
+    };
+    // `Targets` would take a typo like "inof" for a target, and `postern=` for the level `error`.
+    let levels = ["off", "error", "warn", "info", "debug", "trace"];
+    let is_target =
+        |target: &str| !target.is_empty() && target.chars().all(|c| c.is_alphanumeric() || "_:".contains(c));
+    let is_valid = |part: &&str| match part.split_once('=') {
+        Some((target, level)) => is_target(target) && levels.contains(&&*level.to_lowercase()),
+        None => levels.contains(part),
+    };
+    let parts: Vec<_> = filter.split(',').map(str::trim).collect();
+    if !parts.iter().all(is_valid) {
+        return Err(expected(format!("a log level ({}) or a list of target=level", levels.join(", ")), text));
+    }
+    Ok(parts.join(","))
+}

@@ -1,0 +1,69 @@
+//! The `redis.*` settings.
+
+use std::path::PathBuf;
+use std::time::Duration;
+
+use postern_app::settings;
+use postern_app::settings::{Field, ParseResult, expected, optional, setting};
+use postern_core::model::Secret;
+use postern_store::{RedisSettings, without_tls};
+
+use super::parse::{self, duration, integer};
+
+settings! {
+    struct RedisSection {
+        /// Key prefix, for running several portals on one Redis. Session keys have no prefix.
+        prefix: String = setting("redis.prefix", RedisSettings::DEFAULT_PREFIX, parse_prefix),
+        /// How long to wait for Redis at startup: 0s to 1h.
+        start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
+        /// Number of replicas that must acknowledge a write, so that a failover cannot lose it: 0 to 10. The request
+        /// fails if fewer do so within a second. For high availability, set it to 1 and run two replicas.
+        wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
+        /// PEM file with the CA certificates to trust for Redis, instead of the system's.
+        ca_file: Option<PathBuf> = optional("redis.ca_file", parse::file),
+        /// PEM file with the client certificate chain, for a Redis that requires one.
+        certificate_file: Option<PathBuf> = optional("redis.certificate_file", parse::file),
+        /// PEM file with the client certificate's private key.
+        key_file: Option<PathBuf> = optional("redis.key_file", parse::file),
+    }
+}
+
+pub(super) fn section() -> Field<RedisSettings> {
+    RedisSection::section().validate(|section, reader| {
+        reader.require_with("redis.key_file", "redis.certificate_file");
+        reader.require_with("redis.certificate_file", "redis.key_file");
+        if reader.text("redis.url").and_then(without_tls).is_none() {
+            for name in ["redis.ca_file", "redis.certificate_file"] {
+                if reader.is_set(name) {
+                    reader.error(name, "needs TLS; use a redis.url that starts with rediss");
+                }
+            }
+        } else if !reader.is_set("redis.ca_file") && !parse::has_system_roots() {
+            reader.error("redis.url", format!("{}, or set redis.ca_file", parse::NO_SYSTEM_ROOTS));
+        }
+
+        let RedisSection { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file } = section;
+        Some(RedisSettings { prefix, start_wait, wait_replicas, ca_file, certificate_file, key_file })
+    })
+}
+
+pub(super) fn parse_url(text: &str) -> ParseResult<Secret<String>> {
+    let url = without_tls(text).unwrap_or_else(|| text.to_owned());
+    let (scheme, _) = url.split_once("://").unwrap_or_default();
+    if matches!(scheme, "redis" | "redis-sentinel" | "redis-cluster") && fred::prelude::Config::from_url(&url).is_ok() {
+        return Ok(Secret::new(text.to_owned()));
+    }
+    // The library's error may quote the password.
+    Err("expected redis://host:6379, redis-cluster://host:6379 or \
+         redis-sentinel://host:26379?sentinelServiceName=mymaster, with rediss for TLS"
+        .to_owned())
+}
+
+/// Braces are rejected because they would change the hash slots of keys in a cluster.
+fn parse_prefix(text: &str) -> ParseResult<String> {
+    let has_valid_chars = text.bytes().all(|byte| byte.is_ascii_graphic() && !b"{}".contains(&byte));
+    if !has_valid_chars || text.len() > 64 || !text.ends_with(':') {
+        return Err(expected("up to 64 ASCII characters without braces, ending in a colon", text));
+    }
+    Ok(text.to_owned())
+}

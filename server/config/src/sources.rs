@@ -1,0 +1,273 @@
+//! Merges defaults, the configuration file, the environment, flags and secret files into raw values.
+
+use std::net::IpAddr;
+use std::path::{Path, PathBuf};
+
+use postern_app::settings::{ParseResult, Reader, Secrecy, Setting, Source, VARIABLE_PREFIX};
+use toml::de::{DeTable, DeValue};
+
+use super::files::{TomlFile, decimal, read_secret};
+use super::{apps, origin};
+
+/// Default configuration file, relative to the working directory.
+pub const DEFAULT_FILE: &str = "postern.toml";
+pub const FILE_VARIABLE: &str = "POSTERN_CONFIG";
+
+/// The sources of the configuration, unparsed. Not `Debug`, since they may hold secrets.
+#[derive(Clone, Default)]
+pub struct ConfigSources {
+    /// The value of `--config`.
+    pub file: Option<PathBuf>,
+    /// Environment variables. Only those that begin with `POSTERN_` are read.
+    pub variables: Vec<(String, String)>,
+    /// Names of `POSTERN_` variables whose value is not UTF-8.
+    pub non_utf8_variables: Vec<String>,
+    /// Settings that were given as flags, by name.
+    pub flags: Vec<(&'static str, String)>,
+}
+
+impl ConfigSources {
+    /// Collects the process environment and combines it with the parsed CLI arguments.
+    pub fn from_process(file: Option<PathBuf>, flags: Vec<(&'static str, String)>) -> Self {
+        let mut variables = Vec::new();
+        let mut non_utf8_variables = Vec::new();
+        let environment = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
+        for (name, value) in environment.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
+            match value.into_string() {
+                Ok(value) => variables.push((name, value)),
+                Err(_) => non_utf8_variables.push(name),
+            }
+        }
+        Self { file, variables, non_utf8_variables, flags }
+    }
+
+    /// Returns the configuration file path: `--config`, then `POSTERN_CONFIG`, then `postern.toml` if it exists.
+    pub fn file(&self) -> Option<(PathBuf, Source)> {
+        let default = Path::new(DEFAULT_FILE);
+        self.explicit_file().or_else(|| default.exists().then(|| (default.to_owned(), Source::Default)))
+    }
+
+    /// Returns the file that `--config` or else `POSTERN_CONFIG` names.
+    pub fn explicit_file(&self) -> Option<(PathBuf, Source)> {
+        if let Some(path) = &self.file {
+            return Some((path.clone(), Source::Flag("config".into())));
+        }
+        let (name, value) = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty())?;
+        Some((value.into(), Source::Variable(name.clone())))
+    }
+}
+
+/// Merges the sources: flags override the environment, which overrides the file, which overrides the defaults. Also
+/// returns the file, for its tables that are not settings.
+pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> (Reader, Option<TomlFile>) {
+    let mut merger = Merger { settings, reader: Reader::default() };
+    for setting in settings {
+        if let Some(default) = setting.default {
+            merger.set(setting, default, Source::Default);
+        }
+    }
+    let mut config_file = None;
+    if let Some((path, source)) = sources.file() {
+        match TomlFile::read(&path) {
+            Ok(file) => {
+                let table = file.parse(&mut merger.reader.errors);
+                merger.add_table(&file, "", &table);
+                drop(table);
+                config_file = Some(file);
+            }
+            Err(message) => merger.reader.errors.add("config", &source, message),
+        }
+    }
+    for (name, value) in sources.variables.iter().filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
+        merger.add_variable(name, value);
+    }
+    for (name, value) in &sources.flags {
+        if let Some(setting) = settings.iter().find(|setting| setting.name == *name) {
+            merger.set(setting, value, Source::Flag(setting.flag().unwrap_or_default()));
+        }
+    }
+    merger.read_secret_files();
+
+    let mut reader = merger.reader;
+    for name in &sources.non_utf8_variables {
+        reader.errors.add(name, &Source::Variable(name.clone()), "value is not UTF-8");
+    }
+    // The default origin follows the port of the listen address.
+    let address = origin::listen_address(&reader);
+    if let Some(address) = address.filter(|address| address.port() != 0 && !reader.is_set("public_origin")) {
+        let origin = format!("http://localhost:{}", address.port());
+        reader.values.insert("public_origin", (origin.into(), Source::Default));
+    }
+    (reader, config_file)
+}
+
+struct Merger {
+    settings: &'static [Setting],
+    reader: Reader,
+}
+
+impl Merger {
+    /// Overrides a value. An empty variable or flag counts as unset, because shells and Compose produce one from an
+    /// undefined variable. An empty secret, or an empty scalar in the file, is probably an unfilled placeholder.
+    fn set(&mut self, setting: &'static Setting, text: &str, source: Source) {
+        let is_empty = text.trim().is_empty();
+        let is_in_file = matches!(source, Source::File { .. });
+        let is_secret = setting.secrecy == Secrecy::Secret || setting.file_for.is_some();
+        if is_empty && (is_secret || (is_in_file && !setting.is_list)) {
+            self.reader.errors.add(&setting.name, &source, "value is empty; set one or remove the setting");
+        } else if !is_empty || is_in_file {
+            self.reader.values.insert(&setting.name, (text.to_owned().into(), source));
+        }
+    }
+
+    fn add_variable(&mut self, name: &str, value: &str) {
+        let source = Source::Variable(name.to_owned());
+        match self.settings.iter().find(|setting| setting.variable() == name) {
+            Some(setting) => self.set(setting, value, source),
+            None if name == FILE_VARIABLE => {}
+            None if is_service_link(name, value) => self.reader.ignored_variables.push(name.to_owned()),
+            None => {
+                let message = unknown_setting(name, self.settings.iter().map(Setting::variable));
+                self.reader.errors.add(name, &source, message);
+            }
+        }
+    }
+
+    fn add_table(&mut self, file: &TomlFile, prefix: &str, table: &DeTable<'_>) {
+        for (key, value) in table {
+            let name = format!("{prefix}{}", key.get_ref());
+            let source = file.source(key.span().start);
+            let section = format!("{name}.");
+            let is_section = self.settings.iter().any(|setting| setting.name.starts_with(&section));
+            match (self.settings.iter().find(|setting| setting.name == name), value.get_ref()) {
+                (Some(setting), value) => match toml_to_text(setting, value) {
+                    Ok(text) => self.set(setting, &text, source),
+                    Err(message) => self.reader.errors.add(&name, &source, message),
+                },
+                (None, _) if name == apps::KEY => {}
+                // Also descends into a misspelt section, so that each of its settings gets a suggestion.
+                (None, DeValue::Table(inner)) if is_section || !inner.is_empty() => {
+                    self.add_table(file, &section, inner);
+                }
+                (None, _) if is_section => self.reader.errors.add(&name, &source, "expected a table"),
+                (None, _) => {
+                    let known = self.settings.iter().map(|setting| setting.name.clone());
+                    let message = self.misplaced_setting(&name).unwrap_or_else(|| unknown_setting(&name, known));
+                    self.reader.errors.add(&name, &source, message);
+                }
+            }
+        }
+    }
+
+    /// Formats the error for a setting that was written below the header of another section, where TOML makes it part
+    /// of that section. Returns `None` if `name` is not a known section followed by a known setting.
+    fn misplaced_setting(&self, name: &str) -> Option<String> {
+        let names = || self.settings.iter().map(|setting| setting.name.as_str());
+        name.match_indices('.').find_map(|(dot, _)| {
+            let (prefix, key) = name.split_at(dot + 1);
+            let is_misplaced = names().any(|known| known.starts_with(prefix)) && names().any(|known| known == key);
+            is_misplaced.then(|| format!("unknown setting in [{}]; move {key} above the first [section]", &name[..dot]))
+        })
+    }
+
+    /// Sets each confidential setting `x` to the contents of the file that `x_file` names.
+    fn read_secret_files(&mut self) {
+        for Setting { name, file_for, .. } in self.settings {
+            let (Some(secret), Some((path, source))) = (file_for, self.reader.values.get(name.as_str()).cloned())
+            else {
+                continue;
+            };
+            if self.reader.is_set(secret) {
+                self.reader.error(secret, format!("conflicts with {name}"));
+                continue;
+            }
+            match read_secret(path.expose().trim()) {
+                Ok(text) => drop(self.reader.values.insert(secret, (text, source))),
+                Err(error) => self.reader.error(name, format!("cannot read {}: {error}", path.expose())),
+            }
+        }
+    }
+}
+
+/// Formats the error for an unknown name, and suggests a similar known one.
+fn unknown_setting(name: &str, known: impl Iterator<Item = String>) -> String {
+    let closest = known.map(|known| (strsim::damerau_levenshtein(name, &known), known)).min();
+    match closest.filter(|(distance, known)| distance * 3 <= known.trim_start_matches(VARIABLE_PREFIX).len()) {
+        Some((_, known)) => format!("unknown setting; did you mean {known}?"),
+        None => "unknown setting; see `postern serve --help`".to_owned(),
+    }
+}
+
+/// Returns whether a variable was set by Kubernetes service links or Docker links. A service called "postern-redis"
+/// appears as `POSTERN_REDIS_SERVICE_HOST`, `POSTERN_REDIS_PORT_6379_TCP_ADDR` and so on. Docker adds
+/// `POSTERN_REDIS_NAME` and `POSTERN_REDIS_ENV_*`.
+fn is_service_link(name: &str, value: &str) -> bool {
+    let value = value.trim();
+    if name.contains("_ENV_") || (name.ends_with("_NAME") && value.starts_with('/')) {
+        return true;
+    }
+    let is_number = value.parse::<u16>().is_ok();
+    let is_address = value.parse::<IpAddr>().is_ok();
+    let is_protocol = |text: &str| ["tcp", "udp", "sctp"].contains(&text);
+    let is_url = value.split_once("://").is_some_and(|(protocol, _)| is_protocol(protocol));
+    if name == "POSTERN_PORT" {
+        // A number is more likely a mistaken attempt to set `POSTERN_ADDRESS`.
+        return is_url;
+    }
+    let has_link_name = name.ends_with("_SERVICE_HOST")
+        || name.contains("_SERVICE_PORT")
+        || name.ends_with("_PORT")
+        || name.contains("_PORT_");
+    has_link_name && (is_number || is_address || is_url || is_protocol(value))
+}
+
+/// Converts a value to the syntax of environment variables. Every setting accepts a string. Integers are accepted if
+/// the default is a number or a duration, and booleans if it is a boolean.
+fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
+    let default = setting.default.unwrap_or_default();
+    let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();
+    let is_boolean = setting.is_boolean || default.parse::<bool>().is_ok();
+    let expected = match value {
+        DeValue::String(text) => return Ok(text.to_string()),
+        DeValue::Integer(number) if is_number => return decimal(number),
+        DeValue::Boolean(value) if is_boolean => return Ok(value.to_string()),
+        DeValue::Array(items) if setting.is_list => {
+            let texts = items.iter().map(|item| toml_to_text(setting, item.get_ref()));
+            let list = texts.collect::<ParseResult<Vec<_>>>()?.join(",");
+            if setting.name == "sign_up" && list.trim() == "open" {
+                return Err("unexpected keyword in a list; write \"open\" without brackets".to_owned());
+            }
+            return Ok(list);
+        }
+        DeValue::Table(table) if setting.is_table => return inline_table(table),
+        _ if setting.is_table => "a table",
+        _ if is_number => "an integer or a string",
+        _ if is_boolean => "true or false",
+        _ if setting.is_list => "a string or an array of strings",
+        _ => "a string",
+    };
+    Err(format!("expected {expected}, got type {}", value.type_str()))
+}
+
+/// Formats a table of strings on one line.
+fn inline_table(table: &DeTable<'_>) -> ParseResult<String> {
+    // TOML has the escapes of JSON.
+    let quoted = |text: &str| serde_json::Value::from(text).to_string();
+    let pairs = table.iter().map(|(key, value)| match value.get_ref() {
+        DeValue::String(text) => Ok(format!("{} = {}", quoted(key.get_ref()), quoted(text))),
+        _ => Err(format!("expected a string for {}; a name with a dot needs quotes", key.get_ref())),
+    });
+    Ok(format!("{{ {} }}", pairs.collect::<ParseResult<Vec<_>>>()?.join(", ")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn typo_suggestion_ignores_common_variable_prefix() {
+        let message = |name| unknown_setting(name, ["POSTERN_SMTP_URL", "POSTERN_LOG"].map(String::from).into_iter());
+        assert!(message("POSTERN_SMPT_URL").contains("POSTERN_SMTP_URL?"));
+        assert!(!message("POSTERN_PORT").contains("did you mean"));
+    }
+}

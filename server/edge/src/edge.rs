@@ -1,0 +1,238 @@
+//! Runs the steps before and after a handler.
+
+use std::convert::Infallible;
+use std::panic::AssertUnwindSafe;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use axum::Router;
+use axum::extract::{MatchedPath, Request};
+use axum::response::Response;
+use axum::routing::Route;
+use futures::FutureExt as _;
+use http::request::Parts;
+use http::{HeaderValue, Method, Uri, header};
+use metrics::{counter, histogram};
+use postern_app::api::set_retry_after;
+use postern_app::session::{LazySession, Sessions};
+use postern_app::ui::Site;
+use postern_app::ui::path::UPLOADS;
+use postern_app::{audit, i18n};
+use postern_config::{Config, ConnectionLimits};
+use postern_core::model::Network;
+use postern_listener::{FORWARD_AUTH_PATHS, InFlight};
+use postern_platform::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
+use postern_platform::telemetry::request_id::{self, RequestId};
+use tower::layer::layer_fn;
+use tower::{ServiceExt as _, service_fn};
+use tracing::Instrument as _;
+
+use super::admission::{Admission, Admitted, Handlers, Rejection};
+use super::body::{LargeBodyLimiter, MAX_BODY_BYTES, RequestBody};
+use super::errors::{self, ErrorFormat};
+use super::guard::Guard;
+use super::network::Proxies;
+use super::run_to_completion::RunToCompletion;
+use super::{headers, language};
+use crate::health;
+
+/// The routes that transfer whole vaults.
+const VAULT_API: &str = "/api/v1/vault";
+
+pub struct Edge {
+    site: Site,
+    sessions: Arc<Sessions>,
+    proxies: Proxies,
+    admission: Admission,
+    guard: Guard,
+    limits: ConnectionLimits,
+    large_bodies: LargeBodyLimiter,
+    has_metrics: bool,
+}
+
+/// What remains known about a request after its handler has consumed it.
+struct Summary {
+    start: Instant,
+    method: Method,
+    uri: Uri,
+    route: Option<MatchedPath>,
+    network: Network,
+    format: ErrorFormat,
+    is_forward_auth: bool,
+}
+
+impl Edge {
+    pub fn new(config: &Config, site: Site, sessions: Arc<Sessions>, proxies: Proxies, per_network: usize) -> Self {
+        Self {
+            site,
+            sessions,
+            proxies,
+            admission: Admission::new(per_network),
+            guard: Guard::new(config.public_origin.clone(), config.client_hosts.clone()),
+            limits: config.connections,
+            large_bodies: LargeBodyLimiter::default(),
+            has_metrics: config.metrics_address.is_some(),
+        }
+    }
+
+    /// Puts the edge in front of every route and the fallback.
+    pub fn wrap(self, router: Router) -> Router {
+        let edge = Arc::new(self);
+        router.layer(layer_fn(move |route: Route| {
+            // axum clones a route's service for every request, so this one is a single pointer.
+            let shared = Arc::new((Arc::clone(&edge), route));
+            service_fn(move |request: Request| {
+                let shared = Arc::clone(&shared);
+                let is_safe = request.method().is_safe();
+                let response = async move { shared.0.respond(request, &shared.1).await }.boxed();
+                let response =
+                    if is_safe { response.left_future() } else { RunToCompletion::new(response).right_future() };
+                response.map(Ok::<_, Infallible>)
+            })
+        }))
+    }
+
+    async fn respond(&self, request: Request, route: &Route) -> Response {
+        let (mut parts, body) = request.into_parts();
+        let client = self.proxies.client(&parts);
+        let path = parts.uri.path();
+        let summary = Summary {
+            start: Instant::now(),
+            method: parts.method.clone(),
+            uri: parts.uri.clone(),
+            route: parts.extensions.get().cloned(),
+            network: client.address.into(),
+            format: ErrorFormat::for_path(path),
+            is_forward_auth: FORWARD_AUTH_PATHS.contains(&path),
+        };
+        let in_flight = parts.extensions.remove::<Arc<InFlight>>();
+        let mut body = RequestBody::new(body, &parts.headers, self.limits.body);
+        let is_from_proxy = client.via_trusted_proxy && summary.is_forward_auth;
+        let limited_network = client.limited_network(summary.is_forward_auth);
+        let may_shed = !(is_from_proxy || health::PATHS.contains(&parts.uri.path()));
+        let admission = self.admission.admit(limited_network, may_shed).await;
+        // Some proxies announce the body of the original request in a forward auth request, but do not send it.
+        if is_from_proxy || matches!(admission, Err(Rejection::NetworkLimit)) {
+            body.ignore();
+        }
+        let mut response = match admission {
+            Ok(Admitted { permit, handlers }) => {
+                if let Some(in_flight) = &in_flight {
+                    in_flight.admit(limited_network, permit);
+                }
+                let locale = language::locale(&parts, self.site.is_https());
+                let dispatch = pin!(self.dispatch(&summary, parts, &mut body, route, handlers));
+                i18n::scope(locale, self.observe(&summary, dispatch)).await
+            }
+            Err(rejection) => rejection.into_response(summary.format),
+        };
+        self.finish(&summary, &mut response);
+        if !body.drain().await {
+            response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+            in_flight.inspect(|in_flight| in_flight.request_linger());
+        }
+        response
+    }
+
+    /// Runs a request under its id, renders its error or panic, and writes the access log.
+    async fn observe(&self, summary: &Summary, dispatch: impl Future<Output = Result<Response, Response>>) -> Response {
+        let id = RequestId::next();
+        // The span has the highest level, so that no filter drops it and every log line has the request id.
+        let span = tracing::error_span!(target: "postern::http", "request", request_id = id.as_str());
+        let result =
+            AssertUnwindSafe(audit::with_request_id(id.number, dispatch)).catch_unwind().instrument(span.clone()).await;
+        let _entered = span.enter();
+        let response = match result {
+            Ok(Ok(response) | Err(response)) => response,
+            Err(panic) => errors::handle_panic(&*panic),
+        };
+        if summary.is_allowed_by_gate(&response) {
+            return response;
+        }
+        let mut response = errors::render(response, &self.site, &summary.uri, summary.format);
+        set_retry_after(&mut response, self.site.now());
+        response.headers_mut().insert(request_id::HEADER, id.into_header());
+        summary.log(&response);
+        response
+    }
+
+    /// Checks the request, reads its body and runs its handler. `Err` is a rejection.
+    async fn dispatch(
+        &self,
+        summary: &Summary,
+        mut parts: Parts,
+        body: &mut RequestBody,
+        route: &Route,
+        handlers: Option<&Handlers>,
+    ) -> Result<Response, Response> {
+        if let Some(rejection) = self.guard.check(&parts, summary.format) {
+            return Err(rejection);
+        }
+        let session = LazySession::new(Arc::clone(&self.sessions), summary.network);
+        parts.extensions.insert(summary.network);
+        parts.extensions.insert(session.clone());
+        let handle = |request: Request| async move {
+            let _running = handlers.cloned();
+            let Ok(response) = route.clone().oneshot(request).await;
+            response
+        };
+        let mut response = if summary.route().starts_with(VAULT_API) || UPLOADS.contains(&summary.route()) {
+            self.large_bodies.run(summary.network, parts, body, handle).boxed().await?
+        } else {
+            let bytes = body.read(MAX_BODY_BYTES, |_| true).await?;
+            handle(Request::from_parts(parts, bytes.into())).await
+        };
+        match session.commit(&mut response).await {
+            Ok(()) => Ok(response),
+            Err(error) => Err(errors::internal(error, &self.site, &summary.uri, summary.format)),
+        }
+    }
+
+    /// Adds the security headers and records the metrics of a request.
+    fn finish(&self, summary: &Summary, response: &mut Response) {
+        if !summary.is_allowed_by_gate(response) {
+            headers::add(response, summary.uri.path(), self.site.is_https());
+        }
+        if self.has_metrics {
+            let route = summary.route().to_owned();
+            let status = response.status().as_str().to_owned();
+            counter!(REQUESTS, "method" => summary.method(), "route" => route.clone(), "status" => status).increment(1);
+            histogram!(REQUEST_DURATION, "route" => route).record(summary.start.elapsed());
+        }
+    }
+}
+
+impl Summary {
+    /// Returns the route's template, or `none`. Unlike the path, it contains no secrets and has low cardinality.
+    fn route(&self) -> &str {
+        self.route.as_ref().map_or("none", MatchedPath::as_str)
+    }
+
+    /// Returns the method, or `other` if it is not a standard one.
+    fn method(&self) -> &'static str {
+        let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
+        known.into_iter().find(|name| *name == self.method.as_str()).unwrap_or("other")
+    }
+
+    /// Returns whether the response lets a request through to an application. It goes no further than the proxy, which
+    /// has its own access log.
+    fn is_allowed_by_gate(&self, response: &Response) -> bool {
+        self.is_forward_auth && response.status().is_success()
+    }
+
+    /// Writes the access log.
+    fn log(&self, response: &Response) {
+        let method = self.method();
+        let route = self.route();
+        let status = response.status().as_u16();
+        let network = self.network;
+        let duration_ms = milliseconds(self.start.elapsed());
+        tracing::info!(target: "postern::http", method, route, status, %network, duration_ms, "request");
+    }
+}
+
+/// Returns milliseconds with three decimals.
+fn milliseconds(duration: Duration) -> f64 {
+    (duration.as_secs_f64() * 1e6).round() / 1e3
+}

@@ -1,0 +1,133 @@
+//! Sets the security headers of every response: no inline code, no foreign content, no frames, no caching.
+
+use axum::response::Response;
+use http::{HeaderMap, HeaderName, HeaderValue, header};
+use postern_app::oidc;
+use postern_app::ui::KeepOpener;
+use postern_app::ui::path::{API_REFERENCE, Page, VAULT_OFFLINE, VAULT_WORKER};
+use postern_listener::FORWARD_AUTH_PATHS;
+
+const DEFAULT_CSP: HeaderValue = HeaderValue::from_static(
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+                      form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
+);
+
+/// Content Security Policy for pages that make same-origin `fetch` requests.
+const FETCH_CSP: HeaderValue = HeaderValue::from_static(
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+                      connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'",
+);
+
+/// Content Security Policy for the vault, an installable web app with offline support. It renders QR codes in SVG
+/// files as `blob:` images.
+const VAULT_CSP: HeaderValue = HeaderValue::from_static(
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob:; \
+                      connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; \
+                      frame-ancestors 'none'; base-uri 'none'",
+);
+
+/// Paths served with [`FETCH_CSP`].
+const FETCH_PATHS: [&str; 11] = [
+    Page::SecurityKeys.path(),
+    Page::Security.path(),
+    Page::AddFactor.path(),
+    Page::AddPasskey.path(),
+    Page::UpcomingLevel.path(),
+    Page::PasskeyOffer.path(),
+    Page::SignIn.path(),
+    Page::StepUp.path(),
+    Page::SetupPasskey.path(),
+    VAULT_WORKER,
+    API_REFERENCE,
+];
+
+/// Path prefix for quorum session pages, which need [`FETCH_CSP`] for live updates.
+const QUORUM_PREFIX: &str = "/quorum/";
+
+/// A `Permissions-Policy` that denies every unused feature. `$camera` is the allowlist of the camera.
+macro_rules! permissions {
+    ($camera:literal) => {
+        concat!(
+            "accelerometer=(), autoplay=(), camera=",
+            $camera,
+            ", clipboard-read=(), clipboard-write=(self), display-capture=(), fullscreen=(), geolocation=(), \
+             gyroscope=(), hid=(), microphone=(), midi=(), payment=(), publickey-credentials-create=(self), \
+             publickey-credentials-get=(self), serial=(), usb=(), xr-spatial-tracking=()"
+        )
+    };
+}
+
+const PERMISSIONS: HeaderValue = HeaderValue::from_static(permissions!("()"));
+/// The vault reads QR codes with the camera.
+const VAULT_PERMISSIONS: HeaderValue = HeaderValue::from_static(permissions!("(self)"));
+
+/// Two years, in seconds. The preload lists of browsers require at least one year.
+const HSTS: HeaderValue = HeaderValue::from_static("max-age=63072000");
+
+const OPENER_POLICY: HeaderName = HeaderName::from_static("cross-origin-opener-policy");
+
+/// Lets scripts of any origin call an endpoint, but without cookies. Client libraries and tracing add headers of their
+/// own, so all are allowed. The wildcard does not cover `Authorization` (Fetch Standard, "CORS protocol").
+const CORS: [(HeaderName, HeaderValue); 3] = [
+    (header::ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*")),
+    (header::ACCESS_CONTROL_ALLOW_HEADERS, HeaderValue::from_static("authorization, *")),
+    (header::ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static("www-authenticate, retry-after")),
+];
+
+/// Adds the security headers to the response to a request for `path`.
+pub fn add(response: &mut Response, path: &str, https: bool) {
+    let keeps_opener = keeps_opener(response, path);
+    let headers = response.headers_mut();
+    if oidc::path::API.contains(&path) {
+        headers.extend(CORS);
+    }
+    if keeps_opener {
+        headers.insert(OPENER_POLICY, const { HeaderValue::from_static("unsafe-none") });
+    }
+    // Omit HSTS from forward auth responses, which proxies relay under other host names.
+    add_common(headers, https && !FORWARD_AUTH_PATHS.contains(&path), csp_for(path));
+}
+
+/// Returns whether an application may have opened this in a pop-up. The provider's own pages are known by their paths,
+/// so that the opener also survives a rejection that no route has seen.
+fn keeps_opener(response: &Response, path: &str) -> bool {
+    response.extensions().get::<KeepOpener>().is_some()
+        || oidc::path::BROWSER.contains(&path)
+        || path == Page::Authorization.path()
+}
+
+fn csp_for(path: &str) -> HeaderValue {
+    if [Page::Vault.path(), VAULT_OFFLINE].contains(&path) {
+        VAULT_CSP
+    } else if FETCH_PATHS.contains(&path) || path.starts_with(QUORUM_PREFIX) {
+        FETCH_CSP
+    } else {
+        DEFAULT_CSP
+    }
+}
+
+/// Returns the security headers for the HTTP redirect listener.
+pub fn common() -> HeaderMap {
+    let mut headers = HeaderMap::new();
+    add_common(&mut headers, false, DEFAULT_CSP);
+    headers
+}
+
+/// Sets the headers that every response has.
+fn add_common(headers: &mut HeaderMap, https: bool, policy: HeaderValue) {
+    // Values are constants, so that they are validated at compile time.
+    const SAME_ORIGIN: HeaderValue = HeaderValue::from_static("same-origin");
+    headers.reserve(10);
+    headers.insert(header::X_CONTENT_TYPE_OPTIONS, const { HeaderValue::from_static("nosniff") });
+    headers.insert(header::REFERRER_POLICY, SAME_ORIGIN);
+    headers.entry(OPENER_POLICY).or_insert(SAME_ORIGIN);
+    headers.entry(const { HeaderName::from_static("cross-origin-resource-policy") }).or_insert(SAME_ORIGIN);
+    let permissions = if policy == VAULT_CSP { VAULT_PERMISSIONS } else { PERMISSIONS };
+    headers.insert(const { HeaderName::from_static("permissions-policy") }, permissions);
+    if https {
+        headers.insert(header::STRICT_TRANSPORT_SECURITY, HSTS);
+    }
+    headers.entry(header::CONTENT_SECURITY_POLICY).or_insert(policy);
+    // Only responses that never change set their own `Cache-Control`.
+    headers.entry(header::CACHE_CONTROL).or_insert(const { HeaderValue::from_static("no-store") });
+}

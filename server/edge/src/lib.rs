@@ -1,0 +1,32 @@
+//! The edge service, which every request passes through on its way to a handler. It is the only layer around the routes.
+//!
+//! | Step | Purpose |
+//! |---|---|
+//! | `run_to_completion` | Finishes unsafe requests even if the client disconnects |
+//! | `network` | Determines the client's network |
+//! | `admission` | Limits the requests in flight per network, and sheds load |
+//! | `language` | Negotiates the language |
+//! | `guard` | Checks the target length, `Host` and the origin (CSRF) |
+//! | `body` | Buffers the request body within limits |
+//! | | The handler runs. If it has loaded the session, that is saved or rotated |
+//! | `errors` | Renders errors as pages or problem documents; the access log follows |
+//! | `headers` | Sets the security headers; the metrics follow |
+//! | `body` | Drains what was not read of the request body |
+//!
+//! May use `postern-web`, `postern-sso`, the configuration and the listener. The [`health`] probes also ask the store,
+//! `postern-backup` and the mail worker.
+
+mod admission;
+mod body;
+mod edge;
+mod errors;
+mod guard;
+pub mod headers;
+pub mod health;
+mod language;
+pub mod network;
+pub mod proxy_report;
+mod run_to_completion;
+pub mod trailing_slash;
+
+pub use edge::Edge;

@@ -1,0 +1,139 @@
+//! People and groups in Active Directory.
+
+use std::collections::HashMap;
+
+use ldap3::ldap_escape;
+use postern_app::directory::{Entry, GroupMapping, ReadError, ReadErrorKind};
+use postern_config::LdapSettings;
+use postern_core::model::Timestamp;
+use uuid::Uuid;
+
+use super::attributes::Attributes;
+use super::connection::Connection;
+use super::people::{People, PersonIndex};
+
+const ATTRIBUTES: &[&str] = &[
+    "objectGUID",
+    "sAMAccountName",
+    "displayName",
+    "cn",
+    "mail",
+    "preferredLanguage",
+    "userAccountControl",
+    "accountExpires",
+    "primaryGroupID",
+];
+/// Requests only the DN (RFC 4511, section 4.5.1.8).
+const NO_ATTRIBUTES: &[&str] = &["1.1"];
+
+/// The matching rule that follows nested groups.
+const IN_CHAIN: &str = "1.2.840.113556.1.4.1941";
+/// The flag in `userAccountControl`.
+const ACCOUNT_DISABLED: i64 = 2;
+/// The relative ID of `Domain Users`, in every language.
+const DOMAIN_USERS: i64 = 513;
+
+const TICKS_PER_SEC: i64 = 10_000_000;
+const SECS_FROM_1601_TO_1970: i64 = 11_644_473_600;
+/// The end of the year 9999.
+const MAX_UNIX_SECS: i64 = 253_402_300_799;
+
+pub(super) async fn read(connection: &Connection, settings: &LdapSettings) -> Result<People, ReadError> {
+    let mut people = People::default();
+    let mut by_primary_group: HashMap<i64, Vec<PersonIndex>> = HashMap::new();
+    let add_person = |attributes: Attributes| {
+        let person = people.add(entry(&attributes)?);
+        if let Some(group) = attributes.integer("primaryGroupID") {
+            by_primary_group.entry(group).or_default().push(person);
+        }
+        Ok(())
+    };
+    connection.search(&settings.base_dn, &settings.user_filter, ATTRIBUTES, add_person).await?;
+
+    for mapping in &settings.groups {
+        let group = find_group(connection, mapping).await?;
+        let mut members = nested_members(connection, settings, group.dn(), &people).await?;
+        // `memberOf` omits a person's primary group.
+        if let Some(primary_members) = group.integer("primaryGroupToken").and_then(|id| by_primary_group.get(&id)) {
+            members.extend_from_slice(primary_members);
+        }
+        for person in members {
+            people.add_to_group(person, &mapping.name);
+        }
+    }
+    Ok(people)
+}
+
+/// Fails without the entry's state. Taking it as enabled would keep leavers in, and as disabled would lock people out.
+fn entry(attributes: &Attributes) -> Result<Entry, ReadError> {
+    let flags = attributes.integer("userAccountControl");
+    let flags = flags.ok_or_else(|| ReadError::new(ReadErrorKind::StateUnreadable, attributes.dn()))?;
+    Ok(Entry {
+        id: attributes.bytes("objectGUID").and_then(guid),
+        dn: attributes.dn().to_owned(),
+        user_name: attributes.text("sAMAccountName"),
+        display_name: attributes.display_name(),
+        addresses: attributes.addresses(),
+        language: attributes.language(),
+        is_disabled: flags & ACCOUNT_DISABLED != 0,
+        expires_at: attributes.integer("accountExpires").and_then(expiry),
+        groups: Vec::new(),
+    })
+}
+
+/// Formats a GUID as the tools of Windows do.
+fn guid(bytes: &[u8]) -> Option<String> {
+    Some(Uuid::from_bytes_le(bytes.try_into().ok()?).to_string())
+}
+
+/// Converts `accountExpires`, in 100 ns since 1601. Zero and the largest value mean never.
+fn expiry(ticks: i64) -> Option<Timestamp> {
+    let secs = ticks / TICKS_PER_SEC - SECS_FROM_1601_TO_1970;
+    (ticks > 0 && secs <= MAX_UNIX_SECS).then(|| Timestamp::from_secs(secs.max(0)))
+}
+
+/// A search for the members of a missing group would succeed, and find nobody.
+async fn find_group(connection: &Connection, mapping: &GroupMapping) -> Result<Attributes, ReadError> {
+    let group = connection.find(&mapping.dn, "(objectClass=group)", &["primaryGroupToken"]).await?;
+    let group = group.ok_or_else(|| ReadError::new(ReadErrorKind::GroupNotFound, &mapping.dn))?;
+    if group.integer("primaryGroupToken") == Some(DOMAIN_USERS) {
+        return Err(ReadError::new(ReadErrorKind::PrimaryGroup, &mapping.dn));
+    }
+    Ok(group)
+}
+
+/// Searches people instead of reading the group's `member`, which Windows splits into ranges above 1,500 values.
+async fn nested_members(
+    connection: &Connection,
+    settings: &LdapSettings,
+    group_dn: &str,
+    people: &People,
+) -> Result<Vec<PersonIndex>, ReadError> {
+    let filter = format!("(&{}(memberOf:{IN_CHAIN}:={}))", settings.user_filter, ldap_escape(group_dn));
+    let mut members = Vec::new();
+    let add_member = |attributes: Attributes| {
+        members.extend(people.find(attributes.dn()));
+        Ok(())
+    };
+    connection.search(&settings.base_dn, &filter, NO_ATTRIBUTES, add_member).await?;
+    Ok(members)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn guid_has_mixed_byte_order() {
+        let bytes: Vec<u8> = (0..16).collect();
+        assert_eq!(guid(&bytes).as_deref(), Some("03020100-0504-0706-0809-0a0b0c0d0e0f"));
+        assert_eq!(guid(&bytes[1..]), None);
+    }
+
+    #[test]
+    fn zero_and_the_largest_expiry_mean_never() {
+        assert_eq!([0, i64::MAX].map(expiry), [None; 2]);
+        assert_eq!(expiry(1), Some(Timestamp::from_secs(0)));
+        assert_eq!(expiry(134_444_736_000_000_000), Some(Timestamp::from_secs(1_800_000_000)));
+    }
+}

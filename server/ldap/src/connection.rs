@@ -1,0 +1,138 @@
+//! A connection to an LDAP server. Referrals are never followed, because that would send the password to another host.
+
+use std::sync::Arc;
+
+use ldap3::adapters::PagedResults;
+use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, Scope, SearchResult};
+use postern_app::directory::{ReadError, ReadErrorKind};
+use postern_config::LdapSettings;
+use postern_platform::tls_error;
+use rustls::ClientConfig;
+
+use super::ReadLimits;
+use super::attributes::Attributes;
+
+/// Within the default limits of OpenLDAP (500) and Active Directory (1,000).
+const PAGE_SIZE: i32 = 500;
+
+// Result codes (RFC 4511, appendix A).
+const SUCCESS: u32 = 0;
+const TIME_LIMIT_EXCEEDED: u32 = 3;
+const SIZE_LIMIT_EXCEEDED: u32 = 4;
+const STRONGER_AUTH_REQUIRED: u32 = 8;
+const REFERRAL: u32 = 10;
+const ADMIN_LIMIT_EXCEEDED: u32 = 11;
+const CONFIDENTIALITY_REQUIRED: u32 = 13;
+const NO_SUCH_OBJECT: u32 = 32;
+const INVALID_DN_SYNTAX: u32 = 34;
+const INVALID_CREDENTIALS: u32 = 49;
+
+pub(super) struct Connection {
+    ldap: Ldap,
+    limits: ReadLimits,
+}
+
+impl Connection {
+    /// Connects. Requests are answered only while the returned driver is polled.
+    pub async fn open(settings: &LdapSettings, limits: ReadLimits) -> Result<(LdapConnAsync, Self), ReadError> {
+        let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
+            .with_safe_default_protocol_versions()
+            .map_err(|error| ReadError::new(ReadErrorKind::Tls, &error.to_string()))?
+            .with_root_certificates(settings.roots.clone())
+            .with_no_client_auth();
+        let options = LdapConnSettings::new().set_conn_timeout(limits.silence).set_config(Arc::new(tls));
+        match LdapConnAsync::from_url_with_settings(options, &settings.url).await {
+            Ok((driver, ldap)) => Ok((driver, Self { ldap, limits })),
+            Err(error) => Err(match tls_error::describe(&error, "ldap") {
+                Some(reason) => ReadError::new(ReadErrorKind::Tls, &reason),
+                None => ReadError::new(ReadErrorKind::Unreachable, &error.to_string()),
+            }),
+        }
+    }
+
+    pub async fn bind(&self, settings: &LdapSettings) -> Result<(), ReadError> {
+        let mut request = self.request();
+        let result = request.simple_bind(&settings.bind_dn, settings.bind_password.expose()).await;
+        let result = result.map_err(|error| interruption(&error))?;
+        match result.rc {
+            SUCCESS => Ok(()),
+            INVALID_CREDENTIALS | INVALID_DN_SYNTAX => Err(ReadError::new(ReadErrorKind::Credentials, &result.text)),
+            _ => Err(refusal(&result)),
+        }
+    }
+
+    pub async fn unbind(self) {
+        // Everything has been read, so a failure does not matter.
+        let _ = self.request().unbind().await;
+    }
+
+    /// Passes each entry below `base` that matches `filter` to `visit`, as it arrives. Fails if the result is incomplete.
+    pub async fn search(
+        &self,
+        base: &str,
+        filter: &str,
+        names: &'static [&'static str],
+        mut visit: impl FnMut(Attributes) -> Result<(), ReadError>,
+    ) -> Result<(), ReadError> {
+        let mut request = self.request();
+        let stream = request.streaming_search_with(PagedResults::new(PAGE_SIZE), base, Scope::Subtree, filter, names);
+        let mut stream = stream.await.map_err(|error| interruption(&error))?;
+        let mut count = 0;
+        while let Some(item) = stream.next().await.map_err(|error| interruption(&error))? {
+            count += 1;
+            if count > self.limits.entries {
+                return Err(ReadError::new(ReadErrorKind::TooManyEntries, &format!("> {}", self.limits.entries)));
+            }
+            if !item.is_ref() && !item.is_intermediate() {
+                visit(Attributes::new(item))?;
+            }
+        }
+        // A search that was cut off ends like a complete one. Only its result tells them apart.
+        let result = stream.finish().await;
+        match result.rc {
+            SUCCESS => Ok(()),
+            NO_SUCH_OBJECT | INVALID_DN_SYNTAX | REFERRAL => Err(ReadError::new(ReadErrorKind::BaseNotFound, base)),
+            _ => Err(refusal(&result)),
+        }
+    }
+
+    /// Returns the entry `dn`, or `None` if this server does not show it or it does not match `filter`.
+    pub async fn find(
+        &self,
+        dn: &str,
+        filter: &str,
+        names: &'static [&'static str],
+    ) -> Result<Option<Attributes>, ReadError> {
+        let found = self.request().search(dn, Scope::Base, filter, names).await;
+        let SearchResult(entries, result) = found.map_err(|error| interruption(&error))?;
+        match result.rc {
+            SUCCESS => Ok(entries.into_iter().next().map(Attributes::new)),
+            NO_SUCH_OBJECT | INVALID_DN_SYNTAX | REFERRAL => Ok(None),
+            _ => Err(refusal(&result)),
+        }
+    }
+
+    /// Returns a handle for one request, because `ldap3` forgets a timeout after each.
+    fn request(&self) -> Ldap {
+        let mut ldap = self.ldap.clone();
+        ldap.with_timeout(self.limits.silence);
+        ldap
+    }
+}
+
+/// Explains a request that got no result.
+fn interruption(error: &LdapError) -> ReadError {
+    let is_timeout = matches!(error, LdapError::Timeout { .. });
+    ReadError::new(if is_timeout { ReadErrorKind::Timeout } else { ReadErrorKind::Disconnected }, "")
+}
+
+/// Explains a result other than success.
+fn refusal(result: &LdapResult) -> ReadError {
+    let kind = match result.rc {
+        SIZE_LIMIT_EXCEEDED | ADMIN_LIMIT_EXCEEDED => ReadErrorKind::SizeLimit,
+        TIME_LIMIT_EXCEEDED => ReadErrorKind::Timeout,
+        STRONGER_AUTH_REQUIRED | CONFIDENTIALITY_REQUIRED => ReadErrorKind::TlsRequired,
+        _ => ReadErrorKind::Refused,
+    };
+    ReadError::new(kind, &result.to_string())
+}

@@ -1,0 +1,242 @@
+//! Per-connection state, used for timeouts and idle eviction.
+
+use std::collections::HashMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use metrics::{Counter, counter};
+use postern_config::ConnectionLimits;
+use postern_core::model::Network;
+use postern_platform::telemetry::metrics::CONNECTIONS_CLOSED;
+use tokio::sync::Notify;
+use tokio::time::Instant;
+
+/// A connection whose handshake and headers take longer than this can be evicted.
+const SLOW_HEADER_THRESHOLD: Duration = Duration::from_secs(1);
+/// How long an evicted idle connection may take to respond to a request that has just arrived.
+const EVICTION_GRACE: Duration = Duration::from_secs(2);
+
+/// Why the server closed a connection.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum CloseReason {
+    HeaderTimeout,
+    IdleTimeout,
+    WriteTimeout,
+    Evicted,
+    Rejected,
+    MalformedRequest,
+    HandshakeFailed,
+}
+
+impl CloseReason {
+    /// Metric labels, indexed by variant.
+    const LABELS: [&str; 7] =
+        ["header_timeout", "idle_timeout", "write_timeout", "evicted", "rejected", "malformed", "handshake_failed"];
+
+    /// Initialises every counter to zero, so that Prometheus sees the first increment.
+    pub fn register_metrics() {
+        drop(Self::LABELS.map(Self::counter));
+    }
+
+    fn counter(label: &'static str) -> Counter {
+        counter!(CONNECTIONS_CLOSED, "reason" => label)
+    }
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Activity {
+    state: Mutex<State>,
+    close: Notify,
+    has_metrics: bool,
+}
+
+#[derive(Debug, Default)]
+struct State {
+    phase: Phase,
+    is_http2: bool,
+    needs_linger: bool,
+    /// The network of the client that sent the latest request, which may be behind a proxy.
+    client: Option<Network>,
+    /// Whether an HTTP/1 event stream is being sent.
+    is_streaming: bool,
+    /// When the write timeout of each HTTP/2 response started, by request number.
+    transfers: HashMap<usize, Instant>,
+    /// How long the connection may stay open after it was asked to close.
+    grace: Duration,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+enum Phase {
+    /// Receiving request headers since this time.
+    Header(Instant),
+    /// This many requests are in flight.
+    Responding(usize),
+    /// The response is complete, but still buffered.
+    #[default]
+    Flushing,
+    /// Idle since this time.
+    Idle(Instant),
+}
+
+impl Activity {
+    pub(super) fn new() -> Self {
+        let state = State { phase: Phase::Header(Instant::now()), ..State::default() };
+        Self { state: Mutex::new(state), ..Self::default() }
+    }
+
+    pub(super) fn with_metrics(self, has_metrics: bool) -> Self {
+        Self { has_metrics, ..self }
+    }
+
+    pub(super) fn count_close(&self, reason: CloseReason) {
+        if self.has_metrics {
+            CloseReason::counter(CloseReason::LABELS[reason as usize]).increment(1);
+        }
+    }
+
+    /// Marks the connection as HTTP/2, so that control frames do not reset the idle timeout.
+    pub(super) fn set_http2(&self) {
+        self.lock().is_http2 = true;
+    }
+
+    pub(super) fn request_linger(&self) {
+        self.lock().needs_linger = true;
+    }
+
+    pub(super) fn needs_linger(&self) -> bool {
+        self.lock().needs_linger
+    }
+
+    pub(super) fn on_read(&self) {
+        let mut state = self.lock();
+        if matches!(state.phase, Phase::Idle(_)) && !state.is_http2 {
+            state.phase = Phase::Header(Instant::now());
+        }
+    }
+
+    /// Records a write. On HTTP/1, a write with no request in flight means that hyper rejected a malformed request.
+    pub(super) fn on_write(&self) {
+        let mut state = self.lock();
+        if matches!(state.phase, Phase::Header(_) | Phase::Idle(_)) && !state.is_http2 && !state.needs_linger {
+            state.needs_linger = true;
+            self.count_close(CloseReason::MalformedRequest);
+        }
+    }
+
+    pub(super) fn begin_response(&self) {
+        let mut state = self.lock();
+        state.client = None;
+        state.phase = match state.phase {
+            Phase::Responding(count) => Phase::Responding(count + 1),
+            _ => Phase::Responding(1),
+        };
+    }
+
+    pub(super) fn set_client(&self, client: Option<Network>) {
+        self.lock().client = client;
+    }
+
+    /// Returns the network of the client that a proxy's connection is serving. An HTTP/2 connection may serve many.
+    pub(super) fn client(&self) -> Option<Network> {
+        let state = self.lock();
+        state.client.filter(|_| !state.is_http2 && matches!(state.phase, Phase::Responding(_) | Phase::Flushing))
+    }
+
+    /// Marks the current HTTP/1 response as an event stream, which lasts only while the peer is connected.
+    pub(super) fn begin_event_stream(&self) {
+        self.lock().is_streaming = true;
+    }
+
+    pub(super) fn is_streaming(&self) -> bool {
+        self.lock().is_streaming
+    }
+
+    /// Records that a response is complete or was cancelled.
+    pub(super) fn end_response(&self, response: usize) {
+        let mut state = self.lock();
+        state.transfers.remove(&response);
+        state.is_streaming = false;
+        state.phase = match state.phase {
+            Phase::Responding(count) if count > 1 => Phase::Responding(count - 1),
+            _ => Phase::Flushing,
+        };
+    }
+
+    /// Starts or restarts the write timeout of an HTTP/2 response.
+    pub(super) fn begin_transfer(&self, response: usize) {
+        self.lock().transfers.insert(response, Instant::now());
+    }
+
+    /// Stops the write timeout of an HTTP/2 response.
+    pub(super) fn end_transfer(&self, response: usize) {
+        self.lock().transfers.remove(&response);
+    }
+
+    pub(super) fn flush(&self) {
+        let mut state = self.lock();
+        if matches!(state.phase, Phase::Flushing) {
+            state.phase = Phase::Idle(Instant::now());
+        }
+    }
+
+    /// Returns the peer's next deadline, or `None` while the peer is waiting for the server.
+    pub(super) fn deadline(&self, limits: &ConnectionLimits) -> Option<(Instant, CloseReason)> {
+        let state = self.lock();
+        match state.phase {
+            Phase::Header(since) => Some((since + limits.header, CloseReason::HeaderTimeout)),
+            Phase::Idle(since) => Some((since + limits.idle, CloseReason::IdleTimeout)),
+            // For HTTP/1, `TimeoutStream` enforces the write timeout.
+            Phase::Responding(_) | Phase::Flushing => {
+                state.transfers.values().min().map(|since| (*since + limits.write, CloseReason::WriteTimeout))
+            }
+        }
+    }
+
+    /// Returns when the connection became idle. Slow headers count as idle, which defeats Slowloris attacks.
+    pub(super) fn idle_since(&self, now: Instant) -> Option<Instant> {
+        match self.lock().phase {
+            Phase::Idle(since) => Some(since),
+            Phase::Header(since) if now >= since + SLOW_HEADER_THRESHOLD => Some(since),
+            _ => None,
+        }
+    }
+
+    /// Evicts the connection. Only an idle one gets a grace period, so that slow peers cannot hold file descriptors
+    /// beyond the limit.
+    pub(super) fn evict(&self) {
+        let is_idle = matches!(self.lock().phase, Phase::Idle(_));
+        self.close(if is_idle { EVICTION_GRACE } else { Duration::ZERO });
+    }
+
+    /// Starts a graceful close, which is forced after `grace`.
+    pub(super) fn close(&self, grace: Duration) {
+        self.lock().grace = grace;
+        self.close.notify_one();
+    }
+
+    /// Waits for [`Self::close`] and returns the grace period.
+    pub(super) async fn closed(&self) -> Duration {
+        self.close.notified().await;
+        self.lock().grace
+    }
+
+    fn lock(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn connection_with_slow_headers_counts_as_idle() {
+        let activity = Activity::new();
+        let since = Instant::now();
+        activity.lock().phase = Phase::Header(since);
+        assert!(activity.idle_since(since).is_none());
+        assert_eq!(activity.idle_since(since + SLOW_HEADER_THRESHOLD), Some(since));
+        activity.begin_response();
+        assert!(activity.idle_since(since + SLOW_HEADER_THRESHOLD).is_none());
+    }
+}

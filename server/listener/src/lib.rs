@@ -1,0 +1,20 @@
+//! Accepts connections, terminates TLS, and enforces connection limits and timeouts. [`radius`] has the UDP socket.
+//!
+//! May use the configuration, the stored certificates of `postern-backup`, and the protocols of `postern-sso`. It is given
+//! a router, and knows no page.
+
+mod accept;
+pub mod acme;
+mod activity;
+mod connection;
+mod limits;
+mod proxies;
+pub mod radius;
+mod stream;
+mod tls;
+
+pub use accept::{Listener, bind, bind_error};
+pub use connection::InFlight;
+pub use limits::{ConnectionCaps, IPV6_48_MULTIPLIER};
+pub use proxies::{Client, FORWARD_AUTH_PATHS, FORWARDED_FOR, TrustedProxies, parse_hop};
+pub use tls::{Certificate, CertificateResolver, TlsAcceptor};

@@ -1,0 +1,18 @@
+//! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP
+//! server or the demo [`Outbox`].
+//!
+//! May use the configuration, and the queued emails of `postern-identity`. It knows no particular store.
+
+mod auth;
+mod concurrency;
+mod health;
+mod queue;
+mod reply;
+mod smtp;
+mod tls;
+mod transport;
+
+pub use health::{MailHealth, MailState};
+pub use queue::{EmailSource, OpenEmailError, Queue, QueueOptions, QueuedEmails};
+pub use smtp::{Smtp, probe, send_test_email};
+pub use transport::{Outbox, ReloadableTransport, Transport};

@@ -1,0 +1,484 @@
+//! The mail queue worker. Leases and delivers emails, retrying failures until the email expires.
+//!
+//! Delivery is *at least once*: if the process dies between the mail server's reply and [`Store::finish`], the lease
+//! expires and the email is sent again. Duplicates are accepted, since a lost email could lock a person out.
+//!
+//! Urgent emails go first: while one is due, no bulk email is leased, and some of the parallel deliveries are reserved
+//! for them. The number of parallel deliveries follows the [`ConcurrencyLimit`].
+
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use data_encoding::HEXLOWER;
+use metrics::{Counter, counter};
+use postern_app::email::EmailQueue;
+use postern_app::users::Users;
+use postern_core::engine::InternalError;
+use postern_core::metrics::best_effort;
+use postern_core::model::{Email, Timestamp};
+use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, MailServer, Mailer, Store, StoreError};
+use postern_platform::telemetry::metrics::EMAILS;
+use sha2::{Digest, Sha256};
+use tokio::sync::Notify;
+use tokio::task::JoinSet;
+use tokio::time::{Instant, sleep, timeout};
+use tokio_util::sync::CancellationToken;
+
+use super::concurrency::ConcurrencyLimit;
+use super::health::{MailHealth, Recovery};
+use super::transport::Transport;
+
+/// Decrypts queued emails.
+#[async_trait]
+pub trait EmailSource: Send + Sync + 'static {
+    /// Decrypts the job's email. Returns `None` if the email is obsolete.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the job is corrupt or rate-limited, or if the store is unavailable.
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError>;
+
+    /// Called after each delivery.
+    async fn on_sent(&self, job: &LeasedJob);
+
+    /// Called after each attempt, once the queue has been updated.
+    async fn on_attempted(&self, _email: &Email, _result: Result<(), &DeliveryError>) {}
+}
+
+/// Error returned by [`EmailSource::open`].
+#[derive(Debug)]
+pub enum OpenEmailError {
+    Transient(String),
+    /// The hourly limit is exhausted until this time.
+    RateLimited(Timestamp),
+    /// The job is corrupt or was encrypted with another key.
+    Unreadable(String),
+}
+
+impl From<InternalError> for OpenEmailError {
+    fn from(error: InternalError) -> Self {
+        match error {
+            InternalError::Unreadable { .. } => Self::Unreadable(error.to_string()),
+            error => Self::Transient(error.to_string()),
+        }
+    }
+}
+
+/// The emails that the use cases have queued.
+pub struct QueuedEmails {
+    pub emails: EmailQueue,
+    pub users: Users,
+}
+
+#[async_trait]
+impl EmailSource for QueuedEmails {
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Email>, OpenEmailError> {
+        let email = self.emails.open_job(job).await?;
+        if email.is_some()
+            && let Some(until) = self.emails.next_delivery_at(job.id.lane).await?
+        {
+            return Err(OpenEmailError::RateLimited(until));
+        }
+        Ok(email)
+    }
+
+    async fn on_sent(&self, job: &LeasedJob) {
+        if let Err(error) = self.emails.count_delivery(job.id.lane).await {
+            tracing::warn!(target: "postern::mail", %error, "failed to count a delivered email");
+        }
+    }
+
+    async fn on_attempted(&self, email: &Email, result: Result<(), &DeliveryError>) {
+        best_effort("last email", self.users.record_delivery(email, result).await);
+        if result.is_ok() {
+            best_effort("last email", self.emails.record_sent().await);
+        }
+    }
+}
+
+/// Timing options for the mail queue worker.
+#[derive(Clone, Copy, Debug)]
+pub struct QueueOptions {
+    /// How often to poll for retries and for emails queued by other instances.
+    pub poll_interval: Duration,
+    /// Initial retry delay, doubled after each failure.
+    pub initial_backoff: Duration,
+    /// Maximum retry delay for urgent emails, most of which expire after 5 minutes.
+    pub max_backoff: Duration,
+    /// Maximum retry delay for bulk emails.
+    pub max_bulk_backoff: Duration,
+    /// Job lease duration. Leases are renewed during delivery, so this bounds the retry delay after a crash.
+    pub lease: Duration,
+    /// How often a lease is renewed.
+    pub renew_interval: Duration,
+    /// How long to retry recording a delivery's result while the store fails.
+    pub ack_timeout: Duration,
+    /// How long a stopping worker waits for deliveries in progress.
+    pub grace: Duration,
+    /// How often an unavailable mail server is checked while no email is being delivered.
+    pub probe_interval: Duration,
+    /// The same for a server that counts as working, which is also checked at the start. `None` disables both.
+    pub idle_probe_interval: Option<Duration>,
+}
+
+impl Default for QueueOptions {
+    fn default() -> Self {
+        Self {
+            poll_interval: Duration::from_secs(1),
+            initial_backoff: Duration::from_secs(1),
+            max_backoff: Duration::from_secs(15),
+            max_bulk_backoff: Duration::from_mins(10),
+            lease: Duration::from_secs(10),
+            renew_interval: Duration::from_secs(3),
+            ack_timeout: Duration::from_secs(30),
+            grace: Duration::from_secs(10),
+            probe_interval: Duration::from_secs(15),
+            idle_probe_interval: Some(Duration::from_mins(1)),
+        }
+    }
+}
+
+impl QueueOptions {
+    /// Returns the exponential backoff delay for the job's next attempt.
+    fn retry_after(&self, job: &LeasedJob) -> Duration {
+        let max = match job.id.lane {
+            Lane::Urgent => self.max_backoff,
+            Lane::Bulk | Lane::Mass | Lane::Logout | Lane::FollowUp => self.max_bulk_backoff,
+        };
+        let factor = 1_u32.checked_shl(job.lease_count.saturating_sub(1)).unwrap_or(u32::MAX);
+        self.initial_backoff.saturating_mul(factor).min(max)
+    }
+}
+
+/// What a delivery has shown about the mail server's capacity.
+#[derive(Clone, Copy, Debug)]
+enum Feedback {
+    Accepted,
+    /// The server failed or refused to serve this portal, possibly because it gets too much from it.
+    Objected,
+    /// The server was not asked, or its reply concerned only this email.
+    None,
+}
+
+/// The deliveries in progress.
+#[derive(Default)]
+struct Deliveries {
+    urgent: JoinSet<Feedback>,
+    bulk: JoinSet<Feedback>,
+}
+
+impl Deliveries {
+    fn len(&self) -> usize {
+        self.urgent.len() + self.bulk.len()
+    }
+
+    fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    /// Waits for a delivery to end. Returns `None` if there is none.
+    async fn join_next(&mut self) -> Option<Feedback> {
+        let result = tokio::select! {
+            Some(result) = self.urgent.join_next() => result,
+            Some(result) = self.bulk.join_next() => result,
+            else => return None,
+        };
+        Some(result.unwrap_or(Feedback::None))
+    }
+}
+
+/// The mail queue worker. Cheap to clone.
+#[derive(Clone)]
+pub struct Queue {
+    store: Arc<dyn Store>,
+    transport: Arc<dyn Transport>,
+    clock: Arc<dyn Clock>,
+    source: Arc<dyn EmailSource>,
+    wake: Arc<Notify>,
+    health: Arc<MailHealth>,
+    options: QueueOptions,
+}
+
+impl Queue {
+    /// Creates a worker. Notify `wake` after queueing an email, so that it does not wait for the next poll.
+    pub fn new(
+        store: Arc<dyn Store>,
+        transport: Arc<dyn Transport>,
+        clock: Arc<dyn Clock>,
+        source: impl EmailSource,
+        wake: Arc<Notify>,
+        options: QueueOptions,
+    ) -> Self {
+        // Initialise every counter to zero, so that Prometheus sees the first increment.
+        drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
+        Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options }
+    }
+
+    pub fn health(&self) -> Arc<MailHealth> {
+        self.health.clone()
+    }
+
+    /// Returns the mail server in use, if there is one.
+    pub fn server(&self) -> Option<MailServer> {
+        self.transport.server()
+    }
+
+    /// Delivers emails until `shutdown`, then leases no more and waits a limited time for deliveries in progress.
+    /// Unfinished emails are sent again after their leases have expired.
+    pub async fn run(self, shutdown: CancellationToken) {
+        let mut deliveries = Deliveries::default();
+        let mut limit = ConcurrencyLimit::new();
+        let mut store_is_up = true;
+        let mut last_attempt = None;
+        loop {
+            match self.start_due_deliveries(&mut deliveries, &limit).await {
+                Ok(()) => store_is_up = true,
+                // The store logs its own failures; this line reports the effect on emails.
+                Err(error) if std::mem::replace(&mut store_is_up, false) => {
+                    tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
+                }
+                Err(_) => {}
+            }
+            if deliveries.is_empty() && self.is_probe_due(last_attempt) {
+                deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
+            }
+            if !deliveries.is_empty() {
+                last_attempt = Some(Instant::now());
+            }
+            self.transport.close_idle_connections();
+            let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
+            tokio::select! {
+                () = shutdown.cancelled() => break,
+                Some(feedback) = deliveries.join_next() => match feedback {
+                    Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
+                    Feedback::Objected => limit.lower(self.clock.now()),
+                    Feedback::Accepted | Feedback::None => {}
+                },
+                () = self.wake.notified() => {}
+                () = sleep(self.options.poll_interval) => {}
+            }
+        }
+        let drain = async { while deliveries.join_next().await.is_some() {} };
+        if timeout(self.options.grace, drain).await.is_err() {
+            tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
+        }
+    }
+
+    /// Starts the delivery of due emails, up to the limits.
+    async fn start_due_deliveries(
+        &self,
+        deliveries: &mut Deliveries,
+        limit: &ConcurrencyLimit,
+    ) -> Result<(), StoreError> {
+        while deliveries.len() < limit.total() {
+            if let Some(job) = self.lease(Lane::Urgent).await? {
+                deliveries.urgent.spawn(self.clone().process(job));
+            } else if deliveries.bulk.len() < limit.bulk()
+                && let Some(job) = self.lease_bulk().await?
+            {
+                deliveries.bulk.spawn(self.clone().process(job));
+            } else {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Leases a notification, or else an invitation or a reminder.
+    async fn lease_bulk(&self) -> Result<Option<LeasedJob>, StoreError> {
+        match self.lease(Lane::Bulk).await? {
+            Some(job) => Ok(Some(job)),
+            None => self.lease(Lane::Mass).await,
+        }
+    }
+
+    async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreError> {
+        let now = self.clock.now();
+        self.store.lease(lane, now + self.options.lease, now).await
+    }
+
+    async fn process(self, job: LeasedJob) -> Feedback {
+        match self.source.open(&job).await {
+            Ok(Some(email)) => return self.attempt(&job, &email).await,
+            Ok(None) => self.finish(job.id).await,
+            Err(OpenEmailError::Transient(error)) => {
+                tracing::warn!(target: "postern::mail", %error, "cannot decrypt a queued email; will retry");
+                let due = self.clock.now() + self.options.retry_after(&job);
+                self.retry_store_call(|| self.store.postpone(job.id, due)).await;
+            }
+            Err(OpenEmailError::RateLimited(until)) => {
+                tracing::debug!(target: "postern::mail", job = job.id.number, "email deferred: hourly rate limit reached");
+                self.retry_store_call(|| self.store.postpone(job.id, until)).await;
+            }
+            Err(OpenEmailError::Unreadable(error)) => {
+                tracing::error!(target: "postern::mail", job = job.id.number, %error, "dropped an unreadable queued email");
+                result_counter("corrupt").increment(1);
+                self.finish(job.id).await;
+            }
+        }
+        Feedback::None
+    }
+
+    async fn attempt(&self, job: &LeasedJob, email: &Email) -> Feedback {
+        let expires_at = email.expires_at.min(job.expires_at);
+        if expires_at <= self.clock.now() {
+            tracing::warn!(target: "postern::mail", to = ?email.to, "an email expired before it was sent");
+            result_counter("expired").increment(1);
+            self.finish(job.id).await;
+            return Feedback::None;
+        }
+        let result = self.with_lease_renewal(job, self.transport.deliver(email, &message_id(job))).await;
+        // Read once, so that the reported failure and the next attempt are based on the same time.
+        let now = self.clock.now();
+        self.update_health(&result, now);
+        let feedback = match &result {
+            Ok(()) => {
+                result_counter("delivered").increment(1);
+                self.source.on_sent(job).await;
+                tracing::info!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email delivered");
+                self.finish(job.id).await;
+                Feedback::Accepted
+            }
+            Err(DeliveryError::Permanent(error)) => {
+                result_counter("rejected").increment(1);
+                tracing::warn!(target: "postern::mail", to = ?email.to, %error, "email rejected permanently");
+                self.finish(job.id).await;
+                Feedback::None
+            }
+            Err(DeliveryError::RecipientDeferred(error)) => {
+                self.retry_later(job, email, expires_at, error, now).await;
+                Feedback::None
+            }
+            Err(DeliveryError::Transient(error) | DeliveryError::SenderRefused(error)) => {
+                self.retry_later(job, email, expires_at, error, now).await;
+                Feedback::Objected
+            }
+        };
+        self.source.on_attempted(email, result.as_ref().copied()).await;
+        feedback
+    }
+
+    fn update_health(&self, result: &Result<(), DeliveryError>, now: Timestamp) {
+        match result {
+            Ok(()) => self.health.record_success(now),
+            Err(DeliveryError::Transient(error)) => self.health.record_failure(now, error.clone(), Recovery::Probe),
+            Err(DeliveryError::SenderRefused(error)) => {
+                self.health.record_failure(now, error.clone(), Recovery::Delivery);
+            }
+            // These concern one email.
+            Err(DeliveryError::Permanent(_) | DeliveryError::RecipientDeferred(_)) => {}
+        }
+    }
+
+    /// Renews the lease until `work` is done, so that leases can be short. If the store is unavailable, the lease
+    /// expires, and another process may deliver the same email.
+    async fn with_lease_renewal<T>(&self, job: &LeasedJob, work: impl Future<Output = T>) -> T {
+        let mut work = pin!(work);
+        loop {
+            tokio::select! {
+                output = &mut work => return output,
+                () = sleep(self.options.renew_interval) => {}
+            }
+            if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
+                tracing::debug!(target: "postern::mail", %error, "failed to renew an email's lease");
+            }
+        }
+    }
+
+    async fn retry_later(&self, job: &LeasedJob, email: &Email, expires_at: Timestamp, error: &str, now: Timestamp) {
+        tracing::debug!(target: "postern::mail", to = ?email.to, %error, attempts = job.lease_count, "email deferred");
+        let due = now + self.options.retry_after(job);
+        if due < expires_at {
+            result_counter("deferred").increment(1);
+            self.retry_store_call(|| self.store.postpone(job.id, due)).await;
+        } else {
+            result_counter("expired").increment(1);
+            tracing::warn!(target: "postern::mail", to = ?email.to, attempts = job.lease_count, "email dropped: it expires before its next attempt");
+            self.finish(job.id).await;
+        }
+    }
+
+    async fn finish(&self, job: JobId) {
+        self.retry_store_call(|| self.store.finish(job)).await;
+    }
+
+    /// Retries a store update for up to `ack_timeout`, because losing it could cause a duplicate delivery.
+    async fn retry_store_call<F: Future<Output = Result<(), StoreError>>>(&self, call: impl Fn() -> F) {
+        let retries = async {
+            while call().await.is_err() {
+                sleep(self.options.poll_interval).await;
+            }
+        };
+        if timeout(self.options.ack_timeout, retries).await.is_err() {
+            tracing::warn!(target: "postern::mail", "the store was unavailable for too long: an email may be sent twice");
+        }
+    }
+
+    /// `last_attempt` is when a delivery or a probe was last in progress.
+    fn is_probe_due(&self, last_attempt: Option<Instant>) -> bool {
+        let interval = if self.health.is_up() {
+            self.options.idle_probe_interval
+        } else {
+            self.health.needs_probe().then_some(self.options.probe_interval)
+        };
+        interval.is_some_and(|interval| last_attempt.is_none_or(|at| at.elapsed() >= interval))
+    }
+
+    async fn probe(self, shutdown: CancellationToken) -> Feedback {
+        let result = tokio::select! {
+            result = self.transport.probe() => result,
+            () = shutdown.cancelled() => return Feedback::None,
+        };
+        match result {
+            Ok(()) => self.health.record_probe_success(self.clock.now()),
+            Err(error) => self.health.record_failure(self.clock.now(), error.to_string(), Recovery::Probe),
+        }
+        Feedback::None
+    }
+}
+
+/// Delivers an email at once, without queueing or retrying it. The result counts for the health of the mail server.
+#[async_trait]
+impl Mailer for Queue {
+    async fn deliver(&self, email: &Email, id: &str) -> Result<(), DeliveryError> {
+        let result = self.transport.deliver(email, id).await;
+        self.update_health(&result, self.clock.now());
+        result
+    }
+}
+
+fn result_counter(result: &'static str) -> Counter {
+    counter!(EMAILS, "result" => result)
+}
+
+/// Returns the left side of the Message-ID (RFC 5322 §3.6.4). It is a hash of the encrypted job, which begins with a
+/// random nonce. So it is the same for all attempts and reveals nothing about the email.
+fn message_id(job: &LeasedJob) -> String {
+    let hash = Sha256::digest(&job.value);
+    HEXLOWER.encode(hash.get(..16).unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn backoff_doubles_up_to_per_priority_maximum() {
+        let options = QueueOptions::default();
+        let backoff_secs = |lane, lease| {
+            let id = JobId { lane, number: 1 };
+            options
+                .retry_after(&LeasedJob {
+                    id,
+                    value: Vec::new(),
+                    lease_count: lease,
+                    expires_at: Timestamp::from_secs(0),
+                })
+                .as_secs()
+        };
+        assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| backoff_secs(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
+        assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);
+    }
+}

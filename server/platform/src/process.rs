@@ -1,0 +1,134 @@
+//! Resource limits, the systemd readiness notification, and system users.
+
+use std::io;
+use std::os::linux::net::SocketAddrExt as _;
+use std::os::unix::ffi::OsStrExt as _;
+use std::os::unix::net::{SocketAddr, UnixDatagram};
+
+use nix::sys::prctl::set_dumpable;
+use nix::sys::resource::{Resource, getrlimit, setrlimit};
+use nix::unistd::{Uid, User};
+
+/// `LOGIN_NAME_MAX` of Linux.
+const MAX_USER_NAME_BYTES: usize = 256;
+
+/// Upper bound when raising `RLIMIT_NOFILE`.
+const MAX_DESCRIPTORS: u64 = 1 << 20;
+
+/// File descriptors reserved for the store, listeners, SMTP and logging.
+pub const RESERVED_DESCRIPTORS: usize = 128;
+
+/// Returns the maximum number of open file descriptors.
+///
+/// # Errors
+///
+/// Fails if the kernel refuses a system call.
+pub fn descriptor_limit() -> io::Result<usize> {
+    let (soft, _) = getrlimit(Resource::RLIMIT_NOFILE)?;
+    Ok(usize::try_from(soft).unwrap_or(usize::MAX))
+}
+
+/// Raises the limit of file descriptors as far as the hard limit allows, and returns the new limit.
+///
+/// # Errors
+///
+/// Fails if the kernel refuses a system call.
+pub fn raise_descriptor_limit() -> io::Result<usize> {
+    let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE)?;
+    let target = hard.min(MAX_DESCRIPTORS);
+    if target > soft {
+        setrlimit(Resource::RLIMIT_NOFILE, target, hard)?;
+    }
+    descriptor_limit()
+}
+
+/// Returns the number of open file descriptors, or `None` if the system does not provide it.
+pub(crate) fn open_descriptors() -> Option<usize> {
+    std::fs::read_dir("/proc/self/fd").ok().map(Iterator::count)
+}
+
+/// Disables core dumps, which would contain every secret in memory. A limit of 0 prevents the dump file. The process is
+/// also made non-dumpable: then the kernel does not pipe it to a crash handler, and other processes of the same user
+/// cannot read its memory.
+///
+/// # Errors
+///
+/// Fails if the kernel refuses a system call.
+pub fn disable_core_dumps() -> io::Result<()> {
+    setrlimit(Resource::RLIMIT_CORE, 0, 0)?;
+    Ok(set_dumpable(false)?)
+}
+
+/// Sends `READY=1` to systemd (sd_notify(3)). Does nothing without systemd.
+///
+/// # Errors
+///
+/// Fails if the socket in `NOTIFY_SOCKET` is invalid or unreachable.
+pub fn notify_ready() -> io::Result<()> {
+    let Some(socket) = std::env::var_os("NOTIFY_SOCKET") else { return Ok(()) };
+    let address = match socket.as_bytes() {
+        [b'@', name @ ..] => SocketAddr::from_abstract_name(name)?,
+        _ => SocketAddr::from_pathname(&socket)?,
+    };
+    UnixDatagram::unbound()?.send_to_addr(b"READY=1", &address).map(drop)
+}
+
+/// Returns the Unix user name for `uid`, falling back to the numeric ID.
+pub fn user_name(uid: u32) -> String {
+    let user = User::from_uid(Uid::from_raw(uid)).ok().flatten();
+    user.map_or_else(|| uid.to_string(), |user| user.name)
+}
+
+/// Returns the name of the user that this process runs as.
+pub fn current_user_name() -> String {
+    user_name(Uid::current().as_raw())
+}
+
+/// Returns the user who ran `sudo`, as the environment of this process states it.
+pub fn sudo_user() -> Option<String> {
+    std::env::var("SUDO_USER").ok()
+}
+
+/// Returns the name under which this process is audited when it runs a command.
+pub fn current_operator() -> String {
+    operator_name(current_user_name(), sudo_user().as_deref())
+}
+
+/// Names the operator of a command, such as `root (sudo: ada)`. The kernel vouches for `user`. Whoever controls that
+/// account can claim any `sudo_user`, so it is only added, and ignored unless it looks like a user name.
+pub fn operator_name(user: String, sudo_user: Option<&str>) -> String {
+    let is_allowed = |c: char| c.is_alphanumeric() || r"._-@$\".contains(c);
+    let is_name = |name: &str| (1..=MAX_USER_NAME_BYTES).contains(&name.len()) && name.chars().all(is_allowed);
+    match sudo_user {
+        Some(name) if is_name(name) && name != user => format!("{user} (sudo: {name})"),
+        _ => user,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sudo_user_is_added_only_if_it_is_a_name() {
+        assert_eq!(operator_name("root".to_owned(), Some("ada@example.org")), "root (sudo: ada@example.org)");
+        for claim in [None, Some(""), Some("root"), Some("ada) (sudo: bob"), Some("a\nb"), Some(&*"a".repeat(300))] {
+            assert_eq!(operator_name("root".to_owned(), claim), "root");
+        }
+    }
+
+    #[test]
+    fn user_name_falls_back_to_uid() {
+        assert_eq!(user_name(0), "root");
+        assert_eq!(user_name(3_999_999_999), "3999999999");
+    }
+
+    #[test]
+    fn descriptor_limit_is_raised_within_hard_limit() {
+        let (_, hard) = getrlimit(Resource::RLIMIT_NOFILE).expect("a limit");
+        let raised = raise_descriptor_limit().expect("limit is raised");
+        assert_eq!(raised as u64, hard.min(MAX_DESCRIPTORS).max(raised as u64).min(hard));
+        assert_eq!(descriptor_limit().expect("a limit"), raised);
+        assert!(open_descriptors().expect("/proc is readable") >= 3);
+    }
+}

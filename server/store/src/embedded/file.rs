@@ -1,0 +1,461 @@
+//! The embedded store's database file.
+//!
+//! Reads use a snapshot of the last durable commit. After the disk has refused a write, they continue to do so (see
+//! [`Backend`]), and writes fail until [`DataFile::recover`] has reopened the database.
+
+use std::fs::{File, TryLockError};
+use std::io::{self, ErrorKind};
+use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError, RwLock, RwLockWriteGuard};
+
+use postern_core::port::StoreError;
+use redb::backends::FileBackend;
+use redb::{Database, Durability, ReadTransaction, ReadableDatabase, StorageBackend, WriteTransaction};
+
+use super::backend::Backend;
+use super::panics::catch_panic;
+use super::tables::{Error, LAST_COMMIT, Result, Tables, read_number};
+use crate::error::store_error;
+
+/// On-disk schema version. Files with a different version are rejected.
+const LAYOUT_VERSION: u64 = 2;
+/// The size of redb's cache; the operating system caches the rest.
+const CACHE_BYTES: usize = 8 << 20;
+/// Compaction runs only if it would reclaim at least this many bytes and half of the file.
+const MIN_RECLAIMABLE_BYTES: u64 = 16 << 20;
+
+pub(super) const IN_USE: &str = "another process has it open. Stop that one first";
+
+/// An open and locked database file. Reads and writes share it; reopening and compaction need it exclusively.
+pub(super) struct DataFile {
+    pub path: PathBuf,
+    /// The original file's device and inode numbers, used to detect replacement.
+    file_id: (u64, u64),
+    /// Holds the lock, also while the database is being reopened.
+    locked: File,
+    storage: Arc<dyn StorageBackend>,
+    /// `None` if reopening has failed.
+    handle: RwLock<Option<Handle>>,
+    /// Set if redb has failed in a write transaction, after which its state in memory cannot be trusted.
+    needs_reopening: AtomicBool,
+    /// Cloned by every [`Snapshot`], in order to count them.
+    snapshots: Arc<()>,
+}
+
+struct Handle {
+    /// The last durable commit.
+    durable: Mutex<Arc<ReadTransaction>>,
+    database: Database,
+    backend: Backend,
+}
+
+impl Handle {
+    fn new(database: Database, backend: Backend) -> Result<Self> {
+        Ok(Self { durable: Mutex::new(Arc::new(database.begin_read()?)), database, backend })
+    }
+
+    fn durable(&self) -> Arc<ReadTransaction> {
+        Arc::clone(&self.durable.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
+        self.backend.check()?;
+        let mut transaction = begin_write(&self.database)?;
+        transaction.set_durability(Durability::Immediate)?;
+        let mut tables = Tables::open(&transaction)?;
+        let output = write(&mut tables)?;
+        let writes = tables.writes;
+        drop(tables);
+        if writes == 0 {
+            transaction.abort()?;
+            return Ok(output);
+        }
+        transaction.commit()?;
+        self.backend.check()?;
+        let committed = Arc::new(self.database.begin_read()?);
+        *self.durable.lock().unwrap_or_else(PoisonError::into_inner) = committed;
+        Ok(output)
+    }
+
+    /// Compacts the file, which has `size` bytes, if that is worthwhile. Also returns whether it was.
+    fn compact(self, size: u64) -> Result<(Self, bool)> {
+        let Self { durable, mut database, backend } = self;
+        // Frees the pages that only the snapshot before the last commit needed.
+        drop(durable);
+        begin_write(&database)?.commit()?;
+        let transaction = database.begin_write()?;
+        let stats = transaction.stats()?;
+        transaction.abort()?;
+        let used = stats.allocated_pages().saturating_mul(stats.page_size() as u64);
+        let is_worthwhile = size.saturating_sub(used) >= (size / 2).max(MIN_RECLAIMABLE_BYTES);
+        if is_worthwhile {
+            database.compact()?;
+        }
+        backend.check()?;
+        Ok((Self::new(database, backend)?, is_worthwhile))
+    }
+}
+
+fn begin_write(database: &Database) -> Result<WriteTransaction> {
+    let mut transaction = database.begin_write()?;
+    // Persist the allocator state with each commit, so that crash recovery avoids a full scan.
+    transaction.set_quick_repair(true);
+    Ok(transaction)
+}
+
+/// A long-lived view of one commit. Recovery and compaction, which would invalidate it, wait until it is dropped.
+#[derive(Clone)]
+pub(super) struct Snapshot {
+    pub transaction: Arc<ReadTransaction>,
+    _count: Arc<()>,
+}
+
+impl DataFile {
+    /// Opens the file, or creates it with mode 0600. The error tells the operator what to do.
+    pub fn open(path: &Path) -> Result<Self, String> {
+        Self::open_with(path, |backend| backend).map_err(|error| match &error {
+            Error::Database(redb::Error::DatabaseAlreadyOpen) => IN_USE.to_owned(),
+            Error::Database(redb::Error::Io(cause)) => match cause.kind() {
+                ErrorKind::PermissionDenied => {
+                    format!("{cause}. The directory and its files must be owned by this user")
+                }
+                _ => cause.to_string(),
+            },
+            _ => error.to_string(),
+        })
+    }
+
+    fn open_with<B: StorageBackend>(path: &Path, wrap: impl FnOnce(FileBackend) -> B) -> Result<Self> {
+        let locked = File::options().read(true).write(true).create(true).truncate(false).mode(0o600).open(path)?;
+        locked.try_lock().map_err(|error| match error {
+            TryLockError::WouldBlock => redb::Error::DatabaseAlreadyOpen,
+            TryLockError::Error(error) => error.into(),
+        })?;
+        let metadata = locked.metadata()?;
+        let file = Self {
+            path: path.to_owned(),
+            file_id: (metadata.dev(), metadata.ino()),
+            storage: Arc::new(wrap(FileBackend::new(locked.try_clone()?)?)),
+            locked,
+            handle: RwLock::default(),
+            needs_reopening: AtomicBool::new(false),
+            snapshots: Arc::default(),
+        };
+        file.reopen(&mut file.exclusive())?;
+        match file.read(|transaction| read_number(transaction, "layout"))? {
+            Some(LAYOUT_VERSION) => {}
+            Some(version) => {
+                let message = format!("it has layout version {version}, but this Postern requires {LAYOUT_VERSION}");
+                return Err(io::Error::other(message).into());
+            }
+            None => file.write(|tables| {
+                let random = getrandom::u64().map_err(|error| io::Error::other(error.to_string()))?;
+                // Clear the top two bits, so that the commit counter cannot overflow.
+                tables.set_number(LAST_COMMIT, random >> 2)?;
+                tables.set_number("layout", LAYOUT_VERSION)
+            })?,
+        }
+        Ok(file)
+    }
+
+    /// Fails if the database file has been deleted or replaced.
+    pub fn check_path(&self) -> io::Result<()> {
+        let change = match std::fs::metadata(&self.path) {
+            Ok(metadata) if (metadata.dev(), metadata.ino()) != self.file_id => "replaced",
+            Err(error) if error.kind() == ErrorKind::NotFound => "removed",
+            // Other errors do not prove that the file is lost.
+            _ => return Ok(()),
+        };
+        Err(io::Error::other(format!("{} was {change} while it was open", self.path.display())))
+    }
+
+    /// Compacts the file if that is worthwhile, and returns the number of bytes freed.
+    pub fn compact(&self) -> Result<u64> {
+        let mut handle = self.exclusive();
+        if self.has_snapshots() {
+            return Err(redb::Error::TransactionInProgress.into());
+        }
+        handle.as_ref().map_or(Ok(()), |handle| handle.backend.check())?;
+        let size = self.storage.len()?;
+        let open = handle.take().ok_or(redb::Error::DatabaseClosed)?;
+        match catch_panic(|| open.compact(size)) {
+            Ok((open, is_compacted)) => {
+                *handle = Some(open);
+                Ok(if is_compacted { size.saturating_sub(self.storage.len()?) } else { 0 })
+            }
+            Err(error) => self.reopen(&mut handle).and(Err(error)),
+        }
+    }
+
+    /// Reads durable data. Never waits for a commit in progress.
+    pub fn read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Result<T> {
+        self.with_handle(|handle| read(&handle.durable()))
+    }
+
+    /// Like [`read`](Self::read), but returns `None` instead of waiting while the file is in exclusive use.
+    pub fn try_read<T>(&self, read: impl FnOnce(&ReadTransaction) -> Result<T>) -> Option<Result<T>> {
+        let handle = self.handle.try_read().ok()?;
+        let durable = handle.as_ref()?.durable();
+        Some(catch_panic(|| read(&durable)))
+    }
+
+    pub fn snapshot(&self) -> Result<Snapshot> {
+        self.with_handle(|handle| Ok(Snapshot { transaction: handle.durable(), _count: Arc::clone(&self.snapshots) }))
+    }
+
+    /// Runs `write` in a transaction, which is committed durably if anything was written.
+    pub fn write<T>(&self, write: impl FnOnce(&mut Tables<'_>) -> Result<T>) -> Result<T> {
+        if self.needs_reopening.load(Ordering::SeqCst) {
+            let mut handle = self.exclusive();
+            // A new handle would overwrite the pages that a running backup reads.
+            if self.has_snapshots() {
+                return Err(redb::Error::TransactionInProgress.into());
+            }
+            self.reopen(&mut handle)?;
+        }
+        let result = self.with_handle(|handle| handle.write(write));
+        self.needs_reopening.store(!matches!(result, Ok(_) | Err(Error::ReadOnly(_))), Ordering::SeqCst);
+        result
+    }
+
+    /// Lets writes reach the disk again after it has refused one. Returns whether the last write has failed.
+    pub fn recover(&self) -> Result<bool> {
+        if !self.needs_reopening.load(Ordering::SeqCst) && self.with_handle(|handle| handle.backend.check()).is_ok() {
+            return Ok(false);
+        }
+        let mut handle = self.exclusive();
+        if !self.has_snapshots() {
+            self.reopen(&mut handle)?;
+        }
+        Ok(true)
+    }
+
+    /// Gives up the database without the final commit, which redb may not survive if the file is damaged. This loses no
+    /// data, but leaks the cache.
+    pub fn abandon(&self) {
+        std::mem::forget(self.exclusive().take());
+    }
+
+    fn has_snapshots(&self) -> bool {
+        Arc::strong_count(&self.snapshots) > 1
+    }
+
+    fn with_handle<T>(&self, run: impl FnOnce(&Handle) -> Result<T>) -> Result<T> {
+        let handle = self.handle.read().unwrap_or_else(PoisonError::into_inner);
+        catch_panic(|| run(handle.as_ref().ok_or(redb::Error::DatabaseClosed)?))
+    }
+
+    fn exclusive(&self) -> RwLockWriteGuard<'_, Option<Handle>> {
+        self.handle.write().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn reopen(&self, handle: &mut Option<Handle>) -> Result<()> {
+        close(handle.take());
+        let backend = Backend::new(Arc::clone(&self.storage));
+        *handle = Some(catch_panic(|| {
+            let database = Database::builder().set_cache_size(CACHE_BYTES).create_with_backend(backend.clone())?;
+            Handle::new(database, backend)
+        })?);
+        self.needs_reopening.store(false, Ordering::SeqCst);
+        Ok(())
+    }
+}
+
+impl Drop for DataFile {
+    fn drop(&mut self) {
+        close(self.exclusive().take());
+        // Closing the descriptor would not release the lock while a duplicate exists.
+        let _ = self.locked.unlock();
+    }
+}
+
+fn close(handle: Option<Handle>) {
+    let _ = catch_panic(|| {
+        drop(handle);
+        Ok(())
+    });
+}
+
+/// Runs file I/O on the blocking thread pool.
+pub(super) async fn blocking<T: Send + 'static>(
+    run: impl FnOnce() -> Result<T> + Send + 'static,
+) -> Result<T, StoreError> {
+    tokio::task::spawn_blocking(|| catch_panic(run)).await.map_err(store_error)?.map_err(store_error)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::AtomicU64;
+
+    use postern_core::port::Key;
+    use serde_bytes::ByteBuf;
+
+    use super::super::tables::{ROWS, ReadRows as _};
+    use super::*;
+
+    #[derive(Debug, Default)]
+    struct Disk {
+        /// The number of changes that succeed before the disk is full. `None` if there is enough space.
+        changes_left: Mutex<Option<u32>>,
+        bytes_read: AtomicU64,
+    }
+
+    impl Disk {
+        fn fill_after(&self, changes: Option<u32>) {
+            *self.changes_left.lock().expect("no panic") = changes;
+        }
+    }
+
+    #[derive(Debug)]
+    struct TestBackend(FileBackend, Arc<Disk>);
+
+    impl TestBackend {
+        fn check_space(&self) -> io::Result<()> {
+            if let Some(left) = &mut *self.1.changes_left.lock().expect("no panic") {
+                *left = left.checked_sub(1).ok_or(ErrorKind::StorageFull)?;
+            }
+            Ok(())
+        }
+    }
+
+    impl StorageBackend for TestBackend {
+        fn len(&self) -> io::Result<u64> {
+            self.0.len()
+        }
+        fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+            self.1.bytes_read.fetch_add(out.len() as u64, Ordering::SeqCst);
+            self.0.read(offset, out)
+        }
+        fn set_len(&self, len: u64) -> io::Result<()> {
+            self.check_space().and_then(|()| self.0.set_len(len))
+        }
+        fn sync_data(&self) -> io::Result<()> {
+            self.check_space().and_then(|()| self.0.sync_data())
+        }
+        fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+            self.check_space().and_then(|()| self.0.write(offset, data))
+        }
+    }
+
+    fn open(path: &Path, disk: &Arc<Disk>) -> DataFile {
+        DataFile::open_with(path, |file| TestBackend(file, Arc::clone(disk))).expect("a file")
+    }
+
+    fn set(file: &DataFile, number: u64) -> Result<()> {
+        file.write(|tables| tables.set_number("test", number))
+    }
+
+    fn get(file: &DataFile) -> Option<u64> {
+        file.read(|transaction| read_number(transaction, "test")).expect("a read")
+    }
+
+    #[test]
+    fn opening_after_a_crash_does_not_read_the_whole_file() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let path = dir.path().join("postern.redb");
+        let crashed = dir.path().join("crashed.redb");
+        let file = DataFile::open(&path).expect("a file");
+        let value = ByteBuf::from(vec![7; 1 << 20]);
+        for number in 0..32 {
+            file.write(|tables| tables.put(&Key::new("slot", number), &value, None)).expect("a write");
+        }
+        // Copying the open file simulates a crash.
+        let size = std::fs::copy(&path, &crashed).expect("a copy");
+        let disk = Arc::<Disk>::default();
+        let file = open(&crashed, &disk);
+        let read = disk.bytes_read.load(Ordering::SeqCst);
+        assert!(size > 32 << 20 && read < size / 8, "{read} of {size} bytes were read");
+        let row = file.read(|transaction| transaction.open_table(ROWS)?.row::<ByteBuf>(&Key::new("slot", 31)));
+        assert!(row.expect("a read").is_some());
+    }
+
+    #[test]
+    fn full_disk_allows_reads_and_restarts_and_writes_resume_once_it_is_freed() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
+        let path = dir.path().join("postern.redb");
+        let mut file = open(&path, &disk);
+        set(&file, 1).expect("a write");
+        assert!(!file.recover().expect("nothing to do"));
+        disk.fill_after(Some(0));
+        for number in 2..5 {
+            assert!(matches!(set(&file, number), Err(Error::ReadOnly(_))));
+            file.compact().expect_err("the disk is full");
+            assert_eq!(get(&file), Some(1), "failed writes are not visible");
+            assert!(file.recover().expect("the file opens"));
+            assert_eq!(get(&file), Some(1));
+            drop(file);
+            file = open(&path, &disk);
+        }
+        disk.fill_after(None);
+        assert!(file.recover().expect("the file opens"));
+        let number = file.write(|tables| tables.number("test")).expect("a transaction");
+        assert_eq!(number, Some(1), "failed writes are rolled back");
+        set(&file, 5).expect("a write");
+        assert_eq!((get(&file), file.recover().ok()), (Some(5), Some(false)));
+    }
+
+    #[test]
+    fn commit_that_fails_at_any_point_is_not_acknowledged_and_leaves_a_valid_file() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
+        let path = dir.path().join("postern.redb");
+        let file = open(&path, &disk);
+        for changes in 0.. {
+            set(&file, 1).expect("a write");
+            disk.fill_after(Some(changes));
+            let result = set(&file, 2);
+            assert_eq!(get(&file), Some(if result.is_ok() { 2 } else { 1 }), "after {changes} changes");
+            disk.fill_after(None);
+            if result.is_ok() {
+                assert!(changes > 2);
+                break;
+            }
+            file.recover().expect("the file opens");
+        }
+        // Nothing may be written when the file is closed.
+        disk.fill_after(Some(0));
+        drop(file);
+        assert_eq!(get(&DataFile::open(&path).expect("a file")), Some(2));
+        Database::builder().set_check_integrity_on_open(true).open(&path).expect("valid checksums");
+    }
+
+    #[test]
+    fn file_is_not_reopened_after_an_error_while_a_snapshot_is_in_use() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let file = DataFile::open(&dir.path().join("postern.redb")).expect("a file");
+        let snapshot = file.snapshot().expect("a snapshot");
+        file.write(|_| Err::<(), _>(Error::Damaged)).expect_err("an error");
+        set(&file, 1).expect_err("the snapshot is still in use");
+        drop(snapshot);
+        set(&file, 1).expect("a write");
+    }
+
+    #[test]
+    fn snapshot_survives_failed_writes_and_delays_recovery() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let disk = Arc::<Disk>::default();
+        let file = open(&dir.path().join("postern.redb"), &disk);
+        // More than the cache holds, so that reads reach the disk.
+        let key = |number: u8| Key::new("slot", number);
+        let value = ByteBuf::from(vec![7; 1 << 20]);
+        let put_all = |value: &ByteBuf| file.write(|tables| (0..10).try_for_each(|n| tables.put(&key(n), value, None)));
+        put_all(&value).expect("a write");
+        let snapshot = file.snapshot().expect("a snapshot");
+        let other = ByteBuf::from(vec![8; 1 << 20]);
+        disk.fill_after(Some(0));
+        assert!(matches!(put_all(&other), Err(Error::ReadOnly(_))));
+        disk.fill_after(None);
+        assert!(file.recover().expect("nothing happens"));
+        set(&file, 1).expect_err("the snapshot is still in use");
+        for number in 0..10 {
+            let row = snapshot.transaction.open_table(ROWS).expect("a table").row::<ByteBuf>(&key(number));
+            assert!(row.expect("a read").is_some_and(|row| row.value == value));
+        }
+        drop(snapshot);
+        file.recover().expect("the file opens");
+        set(&file, 1).expect("a write");
+    }
+}

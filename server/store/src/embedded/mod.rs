@@ -1,0 +1,435 @@
+//! The embedded store: a single file, without a database server.
+
+mod backend;
+mod file;
+mod operations;
+mod panics;
+mod scan;
+mod tables;
+mod writer;
+
+use std::fmt::Display;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use async_trait::async_trait;
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Commit, Count, Expect, IndexRange, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan,
+    Scope, Store, StoredValue, Tally, Window, WriteOutcome,
+};
+use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
+use redb::ReadTransaction;
+
+use self::file::{DataFile, IN_USE, blocking};
+pub use self::panics::install_panic_hook;
+use self::scan::EmbeddedScan;
+pub use self::tables::Change;
+use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue, Tables, WindowTimes};
+pub use self::writer::ChangeLog;
+pub use self::writer::JoinOnDrop;
+use self::writer::Writer;
+use super::error::{OpenError, Result, report_quarantined_job, store_error};
+
+const FILE_NAME: &str = "postern.redb";
+
+/// Maximum number of expired rows deleted per transaction, to bound the latency of other writes.
+const SWEEP_BATCH: usize = 250;
+
+/// The number of free bytes that the disk needs for the store to be healthy. The file grows in large steps.
+const MIN_FREE_BYTES: u64 = 16 << 20;
+
+/// A store in the file `postern.redb`, which only one process can open at a time.
+pub struct EmbeddedStore {
+    // Drop order matters: the writer thread must exit before the file is closed.
+    writer: Writer,
+    file: Arc<DataFile>,
+    /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
+    was_written: AtomicBool,
+}
+
+impl EmbeddedStore {
+    /// The version of redb.
+    pub const VERSION: &str = env!("REDB_VERSION");
+
+    /// Returns the database file path within `dir`.
+    pub fn path_in(dir: &Path) -> PathBuf {
+        dir.join(FILE_NAME)
+    }
+
+    /// Returns whether `dir` contains a database file.
+    pub fn exists_in(dir: &Path) -> bool {
+        Self::path_in(dir).exists()
+    }
+
+    /// Locks the database file exclusively, even if it is corrupt, until the returned handle is dropped.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be opened, or another process uses it.
+    pub fn lock(dir: &Path) -> Result<std::fs::File, OpenError> {
+        let path = Self::path_in(dir);
+        let open_error =
+            |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be locked: {cause}", path.display()));
+        let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| open_error(&error))?;
+        match file.try_lock() {
+            Ok(()) => Ok(file),
+            Err(std::fs::TryLockError::WouldBlock) => Err(open_error(&IN_USE)),
+            Err(error) => Err(open_error(&error)),
+        }
+    }
+
+    /// Creates a hard link to the file, so that it survives being replaced. Returns the path of the link.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the link cannot be created.
+    pub fn preserve(dir: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
+        let preserved = dir.join(format!("{FILE_NAME}.replaced-{}", now.as_millis()));
+        std::fs::hard_link(Self::path_in(dir), &preserved)?;
+        Ok(preserved)
+    }
+
+    /// Opens `postern.redb` in `dir`, creating the file with mode 0600 if necessary.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file is inaccessible, in use, corrupt or of another layout version.
+    pub fn open(dir: &Path) -> Result<Self, OpenError> {
+        let path = dir.join(FILE_NAME);
+        let open_error =
+            |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be opened: {cause}", path.display()));
+        let file = DataFile::open(&path).map_err(|error| open_error(&error))?;
+        let file = Arc::new(file);
+        let writer = Writer::start(file.clone()).map_err(|error| open_error(&error))?;
+        Ok(Self { writer, file, was_written: AtomicBool::new(false) })
+    }
+
+    /// Closes a store that may be damaged, without writing to it. Leaks memory, so it is only for commands.
+    pub fn abandon(self) {
+        self.file.abandon();
+    }
+
+    /// Returns the latest journaled commit number, or `None` if it cannot be read.
+    pub(crate) fn last_commit(&self) -> Option<u64> {
+        self.file.read(|transaction| tables::read_number(transaction, LAST_COMMIT)).ok().flatten()
+    }
+
+    /// Registers `log` to receive all future changes. Only the first call has an effect.
+    pub(crate) fn record_changes(&self, log: Box<dyn ChangeLog>) {
+        self.writer.change_log.get_or_init(|| log);
+    }
+
+    /// Deletes expired rows in batches and returns the count.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written.
+    pub async fn sweep(&self, now: Timestamp) -> Result<usize> {
+        let mut removed_rows = 0;
+        loop {
+            let batch = self.writer.run(move |tables| tables.sweep(now, SWEEP_BATCH)).await?;
+            removed_rows += batch;
+            if batch < SWEEP_BATCH {
+                return Ok(removed_rows);
+            }
+        }
+    }
+
+    /// Returns the unrecoverable error, if any, that prevents writes until a restart.
+    pub fn fatal_error(&self) -> Option<String> {
+        let exited = || self.writer.has_exited().then(|| "the writer thread has exited".to_owned());
+        self.file.check_path().err().map(|error| error.to_string()).or_else(exited)
+    }
+
+    /// Compacts the file if that is worthwhile, and returns the number of bytes freed. Blocks reads and writes
+    /// meanwhile, so it should run while the store is idle.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written or a scan is in progress.
+    pub async fn compact(&self) -> Result<u64> {
+        let file = self.file.clone();
+        blocking(move || file.compact()).await
+    }
+
+    /// Returns `true` if there were no writes since the previous call.
+    pub(crate) fn was_idle(&self) -> bool {
+        !self.was_written.swap(false, Ordering::Relaxed)
+    }
+
+    async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(&ReadTransaction) -> tables::Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let file = self.file.clone();
+        blocking(move || file.read(read)).await
+    }
+
+    /// Reads one row on the caller's thread: that touches a few pages, nearly always cached, and takes less time than
+    /// switching threads. It moves to the blocking pool only while the file is being compacted or reopened.
+    async fn get<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
+        let get = move |transaction: &ReadTransaction, key: &Key| transaction.open_table(ROWS)?.live(key, now);
+        if let Some(row) = self.file.try_read(|transaction| get(transaction, key)) {
+            return row.map_err(store_error);
+        }
+        let key = key.clone();
+        self.read(move |transaction| get(transaction, &key)).await
+    }
+
+    /// Runs a write and marks the store as not idle.
+    async fn update<T: Send + 'static>(
+        &self,
+        operation: impl FnOnce(&mut Tables<'_>) -> tables::Result<T> + Send + 'static,
+    ) -> Result<T> {
+        self.was_written.store(true, Ordering::Relaxed);
+        self.writer.run(operation).await
+    }
+
+    /// Marks the store as not idle, except for internal writes such as readiness checks.
+    fn mark_written(&self, key: &Key) {
+        self.was_written.fetch_or(key.slot() != PORTAL_SLOT, Ordering::Relaxed);
+    }
+
+    async fn take_if(&self, key: Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        // Check with a read first, to avoid queueing a write for a missing record.
+        if self.load(&key, now).await?.is_none() {
+            return Ok(None);
+        }
+        self.mark_written(&key);
+        self.writer.run(move |tables| tables.take(&key, expect, now)).await
+    }
+}
+
+/// Returns the available bytes on the file system containing `dir`, if known.
+fn free_space(dir: &Path) -> Option<u64> {
+    let disk = nix::sys::statvfs::statvfs(dir).ok()?;
+    Some(disk.blocks_available().saturating_mul(disk.fragment_size()))
+}
+
+/// Returns an error message if the disk has too little free space.
+fn low_space_message(free_bytes: u64) -> Option<String> {
+    (free_bytes < MIN_FREE_BYTES)
+        .then(|| format!("the disk of the embedded store has {} KiB of free space left", free_bytes >> 10))
+}
+
+#[async_trait]
+impl Store for EmbeddedStore {
+    async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
+        self.get(key, now).await
+    }
+
+    async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
+        let keys = keys.to_vec();
+        self.read(move |transaction| {
+            let rows = transaction.open_table(ROWS)?;
+            keys.iter().map(|key| rows.live(key, now)).collect()
+        })
+        .await
+    }
+
+    async fn range(&self, range: &IndexRange, now: Timestamp) -> Result<Vec<(String, LoadedRecord)>> {
+        let range = range.clone();
+        self.read(move |transaction| transaction.open_table(ROWS)?.page(&range, now)).await
+    }
+
+    async fn commit(&self, commit: Commit, now: Timestamp) -> Result<WriteOutcome> {
+        commit.validate()?;
+        match commit.records.first() {
+            Some(change) => self.mark_written(&change.key),
+            None => self.was_written.store(true, Ordering::Relaxed),
+        }
+        self.writer.run(move |tables| tables.commit(commit, now)).await
+    }
+
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<WriteOutcome<()>> {
+        Ok(WriteOutcome::done_if(self.take_if(key.clone(), expect, now).await?.is_some()))
+    }
+
+    async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        self.take_if(key.clone(), Expect::Anything, now).await
+    }
+
+    async fn attempt(
+        &self,
+        count: &Key,
+        policy: &Policy,
+        record: &Key,
+        now: Timestamp,
+    ) -> Result<(Attempt, Option<LoadedRecord>)> {
+        let count = count.clone();
+        let policy = *policy;
+        let record = record.clone();
+        self.update(move |tables| tables.attempt(&count, &policy, &record, now)).await
+    }
+
+    async fn refund_attempt(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+        let count = count.clone();
+        self.update(move |tables| tables.refund_attempt(&count, attempt, now)).await
+    }
+
+    async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
+        let tally = tally.clone();
+        self.update(move |tables| tables.tally(&tally)).await
+    }
+
+    async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
+        Ok(self.get(count, now).await?.unwrap_or(ThrottleState::NONE))
+    }
+
+    async fn reset_attempts(&self, count: &Key) -> Result<()> {
+        let count = count.clone();
+        self.update(move |tables| tables.reset_attempts(&count)).await
+    }
+
+    async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
+        let key = key.clone();
+        let window = *window;
+        self.update(move |tables| tables.count(&key, &window, now)).await
+    }
+
+    async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
+        let times: WindowTimes = self.get(key, now).await?.unwrap_or_default();
+        Ok(window.full_until(window.oldest_counted(&times), now))
+    }
+
+    async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.append(entry, now)).await
+    }
+
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<WriteOutcome<()>> {
+        let log = log.clone();
+        let before = before.to_vec();
+        let after = after.to_vec();
+        self.update(move |tables| tables.replace_entries(&log, &before, &after)).await.map(WriteOutcome::done_if)
+    }
+
+    async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
+        let logs = logs.to_vec();
+        self.read(move |transaction| {
+            let rows = transaction.open_table(ROWS)?;
+            let entries = transaction.open_table(ENTRIES)?;
+            let newest = |log| match rows.live::<LogRange>(log, now)? {
+                Some(_) => tables::read_entries(&entries, log, limit),
+                None => Ok(Vec::new()),
+            };
+            logs.iter().map(newest).collect()
+        })
+        .await
+    }
+
+    async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.enqueue(job)).await
+    }
+
+    async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
+        let (job, quarantined) = self.writer.run(move |tables| tables.lease(lane, until, now)).await?;
+        quarantined.into_iter().for_each(report_quarantined_job);
+        Ok(job)
+    }
+
+    async fn finish(&self, job: JobId) -> Result<()> {
+        self.update(move |tables| tables.finish(job)).await
+    }
+
+    async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.postpone(job, due)).await
+    }
+
+    async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
+        let file = self.file.clone();
+        Ok(Box::new(blocking(move || EmbeddedScan::new(file.snapshot()?, scope, now)).await?))
+    }
+
+    async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
+        self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, now))).await
+    }
+
+    /// Checks the store's health. After a failed write, also reopens the database and tries a write, so a server must
+    /// call this regularly in order to recover from a full disk.
+    async fn ping(&self) -> Result<()> {
+        if let Some(reason) = self.fatal_error() {
+            return Err(store_error(reason));
+        }
+        let file = self.file.clone();
+        if blocking(move || file.recover()).await? {
+            self.update(|tables| tables.set_number("probe", 1)).await?;
+        }
+        free_space(&self.file.path).and_then(low_space_message).map_or(Ok(()), |reason| Err(store_error(reason)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc::{Sender, channel};
+
+    use postern_core::port::{Operation, RecordChange, Write};
+
+    use super::*;
+
+    impl ChangeLog for Sender<Vec<Change>> {
+        fn record(&self, _number: u64, changes: Vec<Change>) {
+            self.send(changes).expect("a receiver");
+        }
+    }
+
+    #[tokio::test]
+    async fn commit_is_one_journal_entry_and_a_conflict_is_none() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let now = Timestamp::from_secs(1);
+        let key = |owner: &str| Key::new(Key::identity_slot(owner), "user");
+        let insert = |owner: &str| Write::new(key(owner), Expect::Absent, vec![1], None);
+        assert!(store.write(insert("ada"), now).await.expect("a store").is_done());
+        let (sender, journal) = channel::<Vec<Change>>();
+        store.record_changes(Box::new(sender));
+        let delete = RecordChange { key: key("ada"), expect: Expect::Anything, operation: Operation::Delete };
+        let commit = Commit {
+            records: vec![delete, insert("bob").into()],
+            entries: vec![LogEntry { log: key("bob"), value: vec![2], capacity: 1, expires_at: None }],
+            ..Commit::default()
+        };
+        assert_ne!(store.commit(commit.clone(), now).await.expect("a store"), WriteOutcome::Conflict);
+        assert_eq!(store.commit(commit, now).await.expect("a store"), WriteOutcome::Conflict);
+        let entries: Vec<Vec<Change>> = journal.try_iter().collect();
+        assert_eq!(entries.len(), 1, "{entries:?}");
+        assert!(
+            matches!(entries[0][..], [Change::Deleted(_), Change::Written { .. }, Change::Appended(_)]),
+            "{entries:?}"
+        );
+    }
+
+    #[test]
+    fn lanes_keep_the_numbers_under_which_jobs_are_stored() {
+        let lanes = [Lane::Urgent, Lane::Bulk, Lane::Logout, Lane::FollowUp, Lane::Mass];
+        assert_eq!(lanes.map(|lane| lane as u8), [0, 1, 2, 3, 4]);
+    }
+
+    #[test]
+    fn low_disk_space_is_reported() {
+        assert_eq!(low_space_message(MIN_FREE_BYTES), None);
+        assert_eq!(
+            low_space_message(1 << 20).as_deref(),
+            Some("the disk of the embedded store has 1024 KiB of free space left")
+        );
+        assert!(free_space(Path::new("/")).is_some_and(|free_bytes| free_bytes > 0));
+        assert_eq!(free_space(Path::new("/no such folder")), None);
+    }
+
+    #[tokio::test]
+    async fn readiness_probe_write_does_not_reset_idle_flag() {
+        let dir = tempfile::tempdir().expect("a directory");
+        let store = EmbeddedStore::open(dir.path()).expect("a store");
+        let now = Timestamp::from_secs(1);
+        let write = async |slot: &str| {
+            let key = Key::new(slot, "probe");
+            store.put(key.clone(), vec![1], None, now).await.expect("written");
+            assert!(store.remove(&key, now).await.expect("deleted"));
+        };
+        write(PORTAL_SLOT).await;
+        assert!(store.was_idle());
+        write("somebody").await;
+        assert!(!store.was_idle());
+    }
+}

@@ -1,0 +1,44 @@
+//! Turns redb's panics into errors. It does not verify checksums while reading, and panics on a damaged page.
+
+use std::cell::Cell;
+use std::panic::{self, AssertUnwindSafe};
+
+use super::tables::{Error, Result};
+
+#[derive(Clone, Copy)]
+enum State {
+    /// The thread is not within [`catch_panic`].
+    Outside,
+    Running,
+    Unwinding,
+}
+
+thread_local! {
+    static STATE: Cell<State> = const { Cell::new(State::Outside) };
+}
+
+/// Runs code that uses redb, and reports a panic as [`Error::Damaged`].
+pub(super) fn catch_panic<T>(run: impl FnOnce() -> Result<T>) -> Result<T> {
+    let outer = STATE.replace(State::Running);
+    let result = panic::catch_unwind(AssertUnwindSafe(run));
+    STATE.set(outer);
+    result.unwrap_or(Err(Error::Damaged))
+}
+
+/// Wraps the current panic hook, so that a damaged file is not reported as a crash.
+pub fn install_panic_hook() {
+    let previous = panic::take_hook();
+    panic::set_hook(Box::new(move |panic| match STATE.get() {
+        State::Outside => previous(panic),
+        State::Running => {
+            STATE.set(State::Unwinding);
+            let location = panic.location().map(ToString::to_string);
+            tracing::warn!(location, "inconsistent data in the embedded store");
+        }
+        // One of redb's destructors has read the damaged page again. Rust would abort the process without a reason.
+        State::Unwinding => {
+            eprintln!("postern: {}", Error::Damaged);
+            std::process::exit(1);
+        }
+    }));
+}

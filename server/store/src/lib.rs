@@ -1,0 +1,18 @@
+//! Storage backends: embedded (redb) and Redis. [`StoreConfig`] selects one at startup and adds the decorators.
+//!
+//! May use only `postern-core` and `postern-platform`. A store holds bytes, and knows no feature.
+
+mod embedded;
+mod error;
+mod instances;
+mod marker;
+mod open_store;
+mod redis;
+mod timed;
+
+pub use self::embedded::{Change, ChangeLog, EmbeddedStore, JoinOnDrop, install_panic_hook};
+pub use self::error::OpenError;
+pub use self::instances::{InstanceLease, check_no_instances};
+pub use self::marker::{marker_path, read_marker, write_marker};
+pub use self::open_store::{OpenStore, StoreConfig};
+pub use self::redis::{RedisSessions, RedisSettings, RedisStore, without_tls};

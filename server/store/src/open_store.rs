@@ -1,0 +1,268 @@
+//! Opens the configured storage backend, and provides backend-specific session storage and garbage collection.
+
+use std::os::unix::fs::{MetadataExt as _, lchown};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::future::BoxFuture;
+use postern_core::model::{Secret, Timestamp};
+use postern_core::port::{Clock, SessionRecords, Store, StoreError, StoreMemory, StoreStatus};
+
+use super::embedded::{ChangeLog, EmbeddedStore};
+use super::error::OpenError;
+use super::marker::marker_path;
+use super::redis::{RedisSessions, RedisSettings, RedisStore};
+use super::timed::{TimedSessions, TimedStore};
+
+/// How often the embedded store removes expired rows.
+const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
+
+/// The number of consecutive sweeps without a write after which the store counts as idle.
+const IDLE_SWEEPS: u32 = 5;
+
+/// The minimum number of sweeps between two compactions.
+const COOLDOWN_SWEEPS: u32 = 6 * 60;
+
+/// How often to check whether the database file was deleted or replaced.
+const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
+
+/// An open embedded or Redis store.
+#[derive(Clone)]
+pub struct OpenStore {
+    adapter: Adapter,
+    /// `adapter` as a trait object, wrapped in its decorators.
+    store: Arc<dyn Store>,
+}
+
+#[derive(Clone)]
+enum Adapter {
+    Embedded(Arc<EmbeddedStore>),
+    Redis(Arc<RedisStore>),
+}
+
+/// Which store to open.
+#[derive(Clone, Copy, Debug)]
+pub struct StoreConfig<'a> {
+    /// Has the embedded store, and the marker of either store.
+    pub data_dir: &'a Path,
+    /// `None` selects the embedded store.
+    pub redis_url: Option<&'a Secret<String>>,
+    pub redis: &'a RedisSettings,
+}
+
+impl<'a> StoreConfig<'a> {
+    /// Opens the configured store without retrying, for CLI commands.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file is locked or damaged, or Redis is unreachable or unsuitable.
+    pub fn open(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
+        Box::pin(
+            async move { self.open_with(RedisSettings { start_wait: Duration::ZERO, ..self.redis.clone() }).await },
+        )
+    }
+
+    /// Opens the configured store for serving: waits up to `redis.start_wait` for Redis, and checks its setup.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store cannot be [opened](Self::open) in that time, or Redis would refuse requests.
+    pub fn open_with_retry(self) -> BoxFuture<'a, Result<OpenStore, OpenError>> {
+        Box::pin(async move {
+            let store = self.open_with(self.redis.clone()).await?;
+            if let Adapter::Redis(redis) = &store.adapter {
+                redis.check_setup().await?;
+            }
+            Ok(store)
+        })
+    }
+
+    async fn open_with(self, redis: RedisSettings) -> Result<OpenStore, OpenError> {
+        let Some(url) = self.redis_url else {
+            let store = Arc::new(EmbeddedStore::open(self.data_dir)?);
+            return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
+        };
+        let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
+        Ok(OpenStore { store: redis.clone(), adapter: Adapter::Redis(redis) })
+    }
+
+    /// Whether several processes can use the store at the same time.
+    pub fn is_shared(self) -> bool {
+        self.redis_url.is_some()
+    }
+
+    /// Returns whether the store already exists. Always `true` for Redis.
+    pub fn exists(self) -> bool {
+        self.is_shared() || EmbeddedStore::exists_in(self.data_dir)
+    }
+
+    /// Gives the store's files the same owner as the data directory, after a command ran as root. Does not follow symlinks,
+    /// to prevent privilege escalation.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the directory cannot be inspected, or an owner cannot be changed.
+    pub fn chown_files(self) -> std::io::Result<()> {
+        let owner = std::fs::metadata(self.data_dir)?;
+        for path in [EmbeddedStore::path_in(self.data_dir), marker_path(self.data_dir)] {
+            match std::fs::symlink_metadata(&path) {
+                Ok(file) if (file.uid(), file.gid()) != (owner.uid(), owner.gid()) => {
+                    lchown(&path, Some(owner.uid()), Some(owner.gid()))?;
+                }
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+}
+
+impl OpenStore {
+    /// Adds a decorator that records the duration of every operation.
+    #[must_use]
+    pub fn with_metrics(self) -> Self {
+        Self { store: Arc::new(TimedStore::new(self.store)), ..self }
+    }
+
+    pub fn store(&self) -> Arc<dyn Store> {
+        Arc::clone(&self.store)
+    }
+
+    pub async fn status(&self) -> StoreStatus {
+        let is_up = self.store.ping().await.is_ok();
+        let (is_shared, version) = match &self.adapter {
+            Adapter::Embedded(_) => (false, Some(EmbeddedStore::VERSION.to_owned())),
+            Adapter::Redis(redis) if is_up => (true, redis.version().await.ok()),
+            Adapter::Redis(_) => (true, None),
+        };
+        StoreStatus { is_shared, version, is_up }
+    }
+
+    /// Checks that every shard of Redis can store records and sessions. Does nothing for the embedded store.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a shard is unavailable, or refuses a command.
+    pub async fn probe_shards(&self) -> Result<(), StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(()),
+            Adapter::Redis(redis) => redis.probe().await,
+        }
+    }
+
+    /// Returns configuration advice for `postern doctor`. There is none for the embedded store.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis is unavailable.
+    pub async fn advice(&self, now: Timestamp) -> Result<Vec<String>, StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(Vec::new()),
+            Adapter::Redis(redis) => redis.advice(now).await,
+        }
+    }
+
+    /// Returns the memory of the Redis primary that holds identity data. `None` if it has no `maxmemory`, and for the
+    /// embedded store.
+    ///
+    /// # Errors
+    ///
+    /// Fails if Redis is unavailable.
+    pub async fn identity_memory(&self) -> Result<Option<StoreMemory>, StoreError> {
+        match &self.adapter {
+            Adapter::Embedded(_) => Ok(None),
+            Adapter::Redis(redis) => redis.identity_memory().await,
+        }
+    }
+
+    /// Returns the number of the last commit with journaled changes. `None` for Redis, which has no journal.
+    pub fn last_commit(&self) -> Option<u64> {
+        match &self.adapter {
+            Adapter::Embedded(store) => store.last_commit(),
+            Adapter::Redis(_) => None,
+        }
+    }
+
+    /// Registers `log` to receive the embedded store's changes. Does nothing for Redis.
+    pub fn record_changes(&self, log: Box<dyn ChangeLog>) {
+        if let Adapter::Embedded(store) = &self.adapter {
+            store.record_changes(log);
+        }
+    }
+
+    /// Returns the storage for sessions on Redis. `None` for the embedded store, in which they are ordinary records.
+    pub fn session_records(&self, clock: Arc<dyn Clock>) -> Option<impl SessionRecords + use<>> {
+        let Adapter::Redis(redis) = &self.adapter else { return None };
+        Some(TimedSessions::new(RedisSessions::new(redis, clock)))
+    }
+
+    /// Waits for an unrecoverable store error and returns its message. Never resolves for Redis, which reconnects.
+    pub async fn wait_for_fatal_error(self) -> String {
+        let Adapter::Embedded(store) = self.adapter else { return std::future::pending().await };
+        let mut ticks = tokio::time::interval(FILE_CHECK_INTERVAL);
+        loop {
+            ticks.tick().await;
+            if let Some(reason) = store.fatal_error() {
+                return reason;
+            }
+        }
+    }
+
+    /// Removes expired rows periodically. Returns at once for Redis, which removes them itself.
+    pub async fn run_garbage_collector(self, clock: Arc<dyn Clock>) {
+        let Adapter::Embedded(store) = self.adapter else { return };
+        let mut ticks = tokio::time::interval(SWEEP_INTERVAL);
+        let mut schedule = CompactionSchedule::default();
+        loop {
+            ticks.tick().await;
+            if schedule.is_due(store.was_idle()) {
+                match store.compact().await {
+                    Ok(0) => {}
+                    Ok(bytes) => tracing::info!(bytes, "the file of the embedded store was compacted"),
+                    Err(error) => tracing::warn!(%error, "the embedded store could not be compacted"),
+                }
+            }
+            match store.sweep(clock.now()).await {
+                Ok(0) => {}
+                Ok(swept) => tracing::debug!(swept, "expired rows were removed"),
+                Err(error) => tracing::warn!(%error, "expired rows could not be removed"),
+            }
+        }
+    }
+}
+
+/// Decides when to compact the file: after [`IDLE_SWEEPS`] consecutive sweeps without a write, but not within
+/// [`COOLDOWN_SWEEPS`] sweeps of the last compaction.
+#[derive(Debug, Default)]
+struct CompactionSchedule {
+    idle: u32,
+    cooldown: u32,
+}
+
+impl CompactionSchedule {
+    fn is_due(&mut self, was_idle: bool) -> bool {
+        self.idle = if was_idle { self.idle + 1 } else { 0 };
+        self.cooldown = self.cooldown.saturating_sub(1);
+        let is_due = self.idle >= IDLE_SWEEPS && self.cooldown == 0;
+        if is_due {
+            *self = Self { idle: 0, cooldown: COOLDOWN_SWEEPS };
+        }
+        is_due
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn compaction_requires_idle_period_and_cooldown() {
+        let mut schedule = CompactionSchedule::default();
+        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
+        assert!(!schedule.is_due(false), "a write resets the idle count");
+        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
+        assert!(schedule.is_due(true));
+        assert!((1..COOLDOWN_SWEEPS).all(|_| !schedule.is_due(true)));
+        assert!(schedule.is_due(true));
+    }
+}

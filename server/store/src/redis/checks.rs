@@ -1,0 +1,138 @@
+//! Checks of all primaries, for startup, readiness and `postern doctor`.
+
+use std::time::{Duration, Instant};
+
+use fred::prelude::{Client, ClientLike as _, Error, ErrorKind, FredResult, Value};
+use fred::types::{ClusterHash, CustomCommand};
+use futures::future::try_join_all;
+use postern_core::model::Timestamp;
+use postern_core::port::{Key, StoreMemory};
+
+use super::errors::{describe, is_permanent};
+use super::keys::Kind;
+use super::node::NodeInfo;
+use super::{Ack, RedisStore, scripts, to_store_error, unexpected_reply, unusable};
+use crate::error::{OpenError, Result};
+
+/// Thresholds above which `postern doctor` warns about Redis latency and clock skew.
+const MAX_LATENCY: Duration = Duration::from_millis(20);
+const MAX_CLOCK_SKEW_SECS: u64 = 5;
+/// The length of a session's key.
+const SESSION_KEY_LEN: usize = 22;
+/// How many key names are tried to find one that belongs to a given shard.
+const MAX_PROBE_CANDIDATES: u32 = 1_000_000;
+/// Parts of the error replies by which Redis 6.2 and later enforce an ACL, outside and inside of a script.
+const ACL_ERRORS: [&str; 3] = ["NOPERM", "The user executing the script", "ACL failure"];
+
+impl RedisStore {
+    /// Returns the `INFO` of every primary.
+    pub(super) async fn nodes(&self) -> Result<Vec<NodeInfo>> {
+        let mut reads = Vec::new();
+        for shard in &*self.router.shards() {
+            let pool = shard.pool.get().map_err(to_store_error)?;
+            reads.push(async move { NodeInfo::read(pool.next()).await });
+        }
+        try_join_all(reads).await.map_err(to_store_error)
+    }
+
+    /// Returns the memory of the primary that holds identity data, if it reports a limit.
+    pub(crate) async fn identity_memory(&self) -> Result<Option<StoreMemory>> {
+        let name = self.names.name(Kind::Record, &Key::new(Key::identity_slot("probe"), "probe"));
+        let read = |client: Client| async move { NodeInfo::read(&client).await };
+        Ok(self.send(&name, Ack::Primary, read).await.map_err(to_store_error)?.memory())
+    }
+
+    pub(crate) async fn version(&self) -> Result<String> {
+        let nodes = self.nodes().await?;
+        nodes.first().and_then(|node| node.get("redis_version")).map(str::to_owned).ok_or_else(unexpected_reply)
+    }
+
+    /// Checks that every primary runs and replicates the commands of requests, on records and on sessions. Leaves no
+    /// key behind.
+    ///
+    /// # Errors
+    ///
+    /// Fails with the reason why such a request would fail.
+    pub async fn probe(&self) -> Result<()> {
+        self.try_probe().await.map_err(to_store_error)
+    }
+
+    async fn try_probe(&self) -> FredResult<()> {
+        let mut probes = Vec::new();
+        for key in self.probe_keys() {
+            probes.push(async move { self.eval::<i64>(&scripts::PROBE, &[key], &[], Ack::Replicas).await });
+        }
+        try_join_all(probes).await.map(drop).map_err(|error| {
+            let details = error.details();
+            if !ACL_ERRORS.iter().any(|part| details.contains(part)) {
+                return error;
+            }
+            let records = self.names.prefix();
+            let sessions = "?".repeat(SESSION_KEY_LEN);
+            let message = format!(
+                "Redis replies \"{details}\"; the user in redis.url needs the keys ~{records}* for records and \
+                 ~{sessions} for sessions, and the commands +@all -@dangerous +info +role"
+            );
+            Error::new(ErrorKind::Auth, message)
+        })
+    }
+
+    /// Returns an unused record key and an unused session key of each shard.
+    fn probe_keys(&self) -> Vec<String> {
+        let record = |number: u32| self.names.name(Kind::Record, &Key::new(number, "probe"));
+        let session = |number: u32| format!("{number:0SESSION_KEY_LEN$}");
+        let mut keys = Vec::new();
+        for shard in &*self.router.shards() {
+            keys.extend((0..MAX_PROBE_CANDIDATES).map(record).find(|key| shard.owns(key.as_bytes())));
+            keys.extend((0..MAX_PROBE_CANDIDATES).map(session).find(|key| shard.owns(key.as_bytes())));
+        }
+        keys
+    }
+
+    /// Fails if Redis would refuse requests until its configuration changes, and logs the risks of its setup.
+    pub(crate) async fn check_setup(&self) -> Result<(), OpenError> {
+        if let Err(error) = self.try_probe().await
+            && is_permanent(&error)
+        {
+            return Err(unusable(describe(&error)));
+        }
+        for risk in self.risks().await.unwrap_or_default() {
+            tracing::warn!(risk, "Redis is not set up as recommended");
+        }
+        Ok(())
+    }
+
+    /// Returns how the setup departs from the one in `deploy/redis`, each point once.
+    async fn risks(&self) -> Result<Vec<&'static str>> {
+        let mut risks: Vec<_> = self.nodes().await?.iter().flat_map(|node| node.advice(self.wait_replicas)).collect();
+        if self.router.is_clustered() && self.wait_replicas > 0 {
+            risks.push(
+                "Redis Cluster may promote a replica that lacks acknowledged writes, despite redis.wait_replicas; use \
+                 Sentinel unless the data needs several primaries",
+            );
+        }
+        risks.sort_unstable();
+        risks.dedup();
+        Ok(risks)
+    }
+
+    /// Returns Redis configuration recommendations for `postern doctor`.
+    pub(crate) async fn advice(&self, now: Timestamp) -> Result<Vec<String>> {
+        let time = |client: Client| async move {
+            client.custom::<_, Value>(CustomCommand::new_static("TIME", ClusterHash::Random, false), Vec::new()).await
+        };
+        let start = Instant::now();
+        let (secs, _): (u64, u64) = self.send("", Ack::Primary, time).await.map_err(to_store_error)?;
+        let latency = start.elapsed();
+        let skew = secs.abs_diff(now.unix_secs());
+        let mut advice = Vec::new();
+        if latency > MAX_LATENCY {
+            advice.push(format!("Redis has a latency of {} ms; move it closer to the portal", latency.as_millis()));
+        }
+        if skew > MAX_CLOCK_SKEW_SECS {
+            advice.push(format!("the clocks of Redis and this machine differ by {skew} s; synchronise both"));
+        }
+        advice.extend(self.risks().await?.into_iter().map(str::to_owned));
+        Ok(advice)
+    }
+}

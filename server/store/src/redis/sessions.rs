@@ -1,0 +1,107 @@
+//! Session records in Redis, stored by `tower-sessions-redis-store`.
+//!
+//! That crate uses the hashed session ID as the Redis key, and has no option for a prefix. Our keys all contain a colon,
+//! so they cannot collide.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use async_trait::async_trait;
+use data_encoding::BASE64_NOPAD;
+use fred::interfaces::KeysInterface as _;
+use fred::prelude::Client;
+use postern_core::model::Timestamp;
+use postern_core::port::{Clock, HashedSessionId, SessionRecords, StoreError, WriteOutcome};
+use time::OffsetDateTime;
+use tower_sessions::SessionStore;
+use tower_sessions::session::{Id, Record};
+use tower_sessions::session_store::{self, Error};
+use tower_sessions_redis_store::RedisStore as RedisSessionStore;
+
+use super::errors::{describe, failure};
+use super::{Ack, RedisStore};
+use crate::error::{Result, store_error};
+
+/// Extra TTL added to session keys to tolerate clock skew between instances.
+const TTL_MARGIN: Duration = Duration::from_mins(1);
+
+/// The field of the library's record that holds the ciphertext. It is in base64, because fields are JSON values.
+const CIPHERTEXT_FIELD: &str = "sealed";
+
+/// Session storage that shares a [`RedisStore`]'s connections.
+pub struct RedisSessions {
+    store: RedisStore,
+    clock: Arc<dyn Clock>,
+}
+
+impl RedisSessions {
+    pub fn new(store: &RedisStore, clock: Arc<dyn Clock>) -> Self {
+        Self { store: store.clone(), clock }
+    }
+
+    /// Runs an operation of the library on the primary that has the session.
+    async fn send<T, F>(&self, id: Id, ack: Ack, operation: impl Fn(RedisSessionStore<Client>) -> F) -> Result<T>
+    where
+        F: Future<Output = session_store::Result<T>>,
+    {
+        let key = id.to_string();
+        let operation = &operation;
+        let command = |client| async move {
+            match operation(RedisSessionStore::new(client)).await {
+                // The library keeps only the text of fred's error, `kind: details`. Redirects are in the details.
+                Err(Error::Backend(text)) => Err(failure(text.split_once(": ").map_or(&*text, |(_, details)| details))),
+                result => Ok(result),
+            }
+        };
+        self.store.send(&key, ack, command).await.map_err(|error| StoreError(describe(&error)))?.map_err(store_error)
+    }
+
+    #[expect(clippy::disallowed_methods, reason = "Redis expires keys by the system clock, not by ours")]
+    fn record(&self, id: Id, ciphertext: &[u8], expires_at: Timestamp) -> Record {
+        let ttl = (self.clock.now().until(expires_at) + TTL_MARGIN).try_into().unwrap_or(time::Duration::DAY);
+        let data = [(CIPHERTEXT_FIELD.to_owned(), BASE64_NOPAD.encode(ciphertext).into())].into();
+        Record { id, data, expiry_date: OffsetDateTime::now_utc().saturating_add(ttl) }
+    }
+}
+
+#[async_trait]
+impl SessionRecords for RedisSessions {
+    async fn insert(
+        &self,
+        id: HashedSessionId,
+        ciphertext: Vec<u8>,
+        expires_at: Timestamp,
+    ) -> Result<WriteOutcome<()>> {
+        let record = &self.record(Id(id.0), &ciphertext, expires_at);
+        let create = |sessions: RedisSessionStore<Client>| async move {
+            let mut record = record.clone();
+            sessions.create(&mut record).await?;
+            Ok(record.id)
+        };
+        let id = self.send(record.id, Ack::Replicas, create).await?;
+        // On an ID collision, the library stores the record under a new ID, where it could not be decrypted.
+        if id != record.id {
+            self.remove(HashedSessionId(id.0)).await?;
+        }
+        Ok(WriteOutcome::done_if(id == record.id))
+    }
+
+    async fn update(&self, id: HashedSessionId, ciphertext: Vec<u8>, expires_at: Timestamp) -> Result<()> {
+        let record = &self.record(Id(id.0), &ciphertext, expires_at);
+        self.send(record.id, Ack::Replicas, |sessions| async move { sessions.save(record).await }).await
+    }
+
+    async fn get(&self, id: HashedSessionId) -> Result<Option<Vec<u8>>> {
+        let id = Id(id.0);
+        let record = self.send(id, Ack::Primary, |sessions| async move { sessions.load(&id).await }).await?;
+        let decode = |record: Record| BASE64_NOPAD.decode(record.data.get(CIPHERTEXT_FIELD)?.as_str()?.as_bytes()).ok();
+        Ok(record.and_then(decode))
+    }
+
+    /// Sends `DEL` directly, because the library does not report whether the key existed.
+    async fn remove(&self, id: HashedSessionId) -> Result<bool> {
+        let key = &Id(id.0).to_string();
+        let deleted = self.store.send(key, Ack::Replicas, |client| async move { client.del::<i64, _>(key).await });
+        Ok(deleted.await.map_err(|error| StoreError(describe(&error)))? == 1)
+    }
+}

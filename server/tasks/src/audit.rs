@@ -1,0 +1,90 @@
+//! The background task of the audit log: chains and logs new events, and drops old ones.
+
+use std::time::{Duration, Instant};
+
+use postern_app::audit::AuditLog;
+use postern_core::engine::InternalError;
+use postern_platform::telemetry::RateLimit;
+use postern_store::OpenStore;
+use tokio::time::{sleep, timeout};
+
+use crate::tasks::Tasks;
+
+/// The target of this module's own log lines, which are not audit events.
+const TARGET: &str = "postern::upkeep";
+
+/// How often to look for the events of commands and of instances that have died.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How long the events of this process are collected, so that one commit chains many.
+const BATCH_DELAY: Duration = Duration::from_millis(500);
+/// How often the size of the log is compared with its limits.
+const SIZE_CHECK_INTERVAL: Duration = Duration::from_secs(5);
+/// How often to look for expired events while the log does not grow.
+const EXPIRY_INTERVAL: Duration = Duration::from_mins(10);
+/// How often the warning about the size of the log is repeated.
+const WARNING_INTERVAL: Duration = Duration::from_hours(1);
+/// The limit for the last step, so that a store outage cannot delay shutdown.
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Adds the task of the audit log. It only reads while there is nothing to do.
+pub fn schedule(tasks: &mut Tasks, audit: AuditLog, store: OpenStore) {
+    tasks.add(async move {
+        tokio::join!(chain_events(&audit), limit_size(&audit, &store));
+    });
+}
+
+/// Chains and logs the last events of a process that is about to exit. The next one finds what remains.
+pub async fn finish(audit: &AuditLog) {
+    if let Ok(Err(error)) = timeout(SHUTDOWN_TIMEOUT, audit.chain_pending()).await {
+        tracing::warn!(target: TARGET, %error, "audit events could not be chained");
+    }
+}
+
+async fn chain_events(audit: &AuditLog) {
+    let log_limit = RateLimit::default();
+    loop {
+        log_limit.warn_on_error("audit events could not be chained", audit.chain_pending().await);
+        if timeout(POLL_INTERVAL, audit.wait()).await.is_ok() {
+            sleep(BATCH_DELAY).await;
+        }
+    }
+}
+
+async fn limit_size(audit: &AuditLog, store: &OpenStore) {
+    let log_limit = RateLimit::default();
+    let mut checks = SizeChecks::default();
+    loop {
+        log_limit.warn_on_error("the audit log could not be maintained", checks.run(audit, store).await);
+        sleep(SIZE_CHECK_INTERVAL).await;
+    }
+}
+
+#[derive(Default)]
+struct SizeChecks {
+    warned_at: Option<Instant>,
+    /// When the log was pruned, and its size before that. `None` if the last attempt failed.
+    pruned: Option<(Instant, u64)>,
+}
+
+impl SizeChecks {
+    async fn run(&mut self, audit: &AuditLog, store: &OpenStore) -> Result<(), InternalError> {
+        audit.log_abandoned().await?;
+        let usage = audit.usage().await?;
+        let memory = store.identity_memory().await?;
+        if let Some(warning) = usage.warning(memory)
+            && self.warned_at.is_none_or(|at| at.elapsed() >= WARNING_INTERVAL)
+        {
+            tracing::warn!(target: TARGET, bytes = usage.bytes, warning, "the audit log is nearly full");
+            self.warned_at = Some(Instant::now());
+        }
+        let limit = usage.limit(memory);
+        let is_unchanged =
+            self.pruned.is_some_and(|(at, bytes)| at.elapsed() < EXPIRY_INTERVAL && bytes == usage.bytes);
+        if limit.is_store_full() || !is_unchanged {
+            self.pruned = None;
+            audit.prune(limit).await?;
+            self.pruned = Some((Instant::now(), usage.bytes));
+        }
+        Ok(())
+    }
+}

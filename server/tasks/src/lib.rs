@@ -1,0 +1,12 @@
+//! The background tasks of a serving process. This crate decides when they run, and the features what they do.
+//!
+//! May use the stores, and the services of `postern-admin` and the crates below it.
+
+pub mod applications;
+pub mod audit;
+pub mod directory;
+pub mod logout;
+mod tasks;
+pub mod upkeep;
+
+pub use tasks::Tasks;

@@ -1,0 +1,60 @@
+//! Background tasks for accounts.
+
+use std::time::Duration;
+
+use postern_app::maintenance::Maintenance;
+use postern_app::upkeep::Upkeep;
+use postern_core::metrics::best_effort;
+use postern_platform::telemetry::RateLimit;
+use tokio::time::{sleep, timeout};
+
+use crate::tasks::Tasks;
+
+/// How often to look for follow-ups that other processes have queued.
+const POLL_INTERVAL: Duration = Duration::from_secs(5);
+/// How often the failures that were counted in memory are written.
+const FAILURES_INTERVAL: Duration = Duration::from_mins(10);
+/// How often unused accounts are deleted.
+const UNUSED_INTERVAL: Duration = Duration::from_hours(1);
+/// The limit for the last round, so that a store outage cannot delay an exit.
+const EXIT_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Adds the tasks for accounts.
+pub fn schedule(tasks: &mut Tasks, upkeep: Upkeep, maintenance: Maintenance) {
+    tasks.add(run_follow_ups(upkeep.clone()));
+    tasks.add(record_failures(upkeep.clone()));
+    tasks.add(maintain_accounts(upkeep, maintenance));
+}
+
+/// Runs follow-ups: those of this process at once, and others within seconds.
+async fn run_follow_ups(upkeep: Upkeep) {
+    let log_limit = RateLimit::default();
+    loop {
+        log_limit.warn_on_error("follow-ups could not be run and will be repeated", upkeep.run_follow_ups().await);
+        _ = timeout(POLL_INTERVAL, upkeep.wait_for_follow_up()).await;
+    }
+}
+
+/// Writes summarised failures to the audit log.
+async fn record_failures(upkeep: Upkeep) {
+    loop {
+        sleep(FAILURES_INTERVAL).await;
+        best_effort("audit event", upkeep.record_failures().await);
+    }
+}
+
+/// Completes an interrupted restore and deletes unused accounts, at startup and then hourly.
+async fn maintain_accounts(upkeep: Upkeep, maintenance: Maintenance) {
+    loop {
+        best_effort("rebuild", maintenance.rebuild_if_needed().await);
+        best_effort("deletion of unused accounts", upkeep.delete_unused_accounts().await);
+        sleep(UNUSED_INTERVAL).await;
+    }
+}
+
+/// Catches up before a process exits. Follow-ups that remain are run by the next server.
+pub async fn finish(upkeep: &Upkeep) {
+    if let Ok(result) = timeout(EXIT_TIMEOUT, upkeep.catch_up()).await {
+        best_effort("upkeep", result);
+    }
+}
