@@ -34,8 +34,7 @@ pub fn schedule(tasks: &mut Tasks, provider: Provider) {
 
 /// Sends queued logouts until it is cancelled. One that is interrupted is sent again when its lease ends.
 async fn deliver(queue: LogoutQueue) {
-    // Built on first use, because loading the system's certificates takes time and memory.
-    let client = &OnceCell::new();
+    let clients = &HttpClients::default();
     let queue = &queue;
     let admitted = stream::unfold(Slots::default(), |mut slots| async move {
         loop {
@@ -47,7 +46,7 @@ async fn deliver(queue: LogoutQueue) {
         }
     });
     let deliveries = admitted.for_each_concurrent(MAX_CONCURRENT_REQUESTS, |(logout, slot)| async move {
-        best_effort("back-channel logout", attempt(queue, client, logout).await);
+        best_effort("back-channel logout", attempt(queue, clients, logout).await);
         drop(slot);
     });
     deliveries.await;
@@ -81,9 +80,9 @@ impl Slots {
     }
 }
 
-async fn attempt(queue: &LogoutQueue, client: &OnceCell<Client>, logout: Logout) -> Result<(), InternalError> {
+async fn attempt(queue: &LogoutQueue, clients: &HttpClients, logout: Logout) -> Result<(), InternalError> {
     let token = queue.sign(&logout).await?;
-    let delivery = match send(client, &logout.uri, &token).await {
+    let delivery = match clients.send(&logout.uri, &token).await {
         Ok(status) if status.is_success() => Ok(()),
         Ok(status) => Err(DeliveryFailure { reason: status.to_string(), is_permanent: is_permanent(status) }),
         Err(error) => Err(DeliveryFailure { reason: format!("{:#}", anyhow::Error::from(error)), is_permanent: false }),
@@ -116,8 +115,22 @@ async fn next_due(queue: &LogoutQueue) -> Logout {
     }
 }
 
-async fn send(client: &OnceCell<Client>, uri: &str, token: &str) -> reqwest::Result<StatusCode> {
-    let build = async || Client::builder().no_proxy().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build();
-    let request = client.get_or_try_init(build).await?.post(uri).form(&[("logout_token", token)]);
-    Ok(request.send().await?.status())
+/// Each is built on first use. Only HTTPS needs the system's certificates, which take time and memory to load.
+#[derive(Default)]
+struct HttpClients {
+    http: OnceCell<Client>,
+    https: OnceCell<Client>,
+}
+
+impl HttpClients {
+    async fn send(&self, uri: &str, token: &str) -> reqwest::Result<StatusCode> {
+        let builder = || Client::builder().no_proxy().redirect(Policy::none()).timeout(REQUEST_TIMEOUT);
+        let client = if uri.starts_with("http:") {
+            self.http.get_or_try_init(async || builder().tls_certs_only([]).build()).await?
+        } else {
+            self.https.get_or_try_init(async || builder().build()).await?
+        };
+
+        Ok(client.post(uri).form(&[("logout_token", token)]).send().await?.status())
+    }
 }

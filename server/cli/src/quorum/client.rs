@@ -34,7 +34,10 @@ impl PortalClient {
     pub fn new(origin: PublicOrigin) -> Result<Self> {
         postern_platform::prepare_tls();
         // A redirect could send a share to another server.
-        let http = Client::builder().timeout(TIMEOUT).redirect(Policy::none()).build()?;
+        let builder = Client::builder().timeout(TIMEOUT).redirect(Policy::none());
+        // The system's certificates are slow to load.
+        let http = if origin.is_https() { builder.build()? } else { builder.tls_certs_only([]).build()? };
+
         Ok(Self { origin, http, runtime: runtime::Builder::new_current_thread().enable_all().build()? })
     }
 
