@@ -4,6 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use futures::future::BoxFuture;
 use postern_config::BackupSettings;
 use postern_core::port::Clock as _;
 use postern_platform::SystemClock;
@@ -45,25 +46,27 @@ impl BackupSchedule {
     }
 
     /// Runs the backup loop until cancelled.
-    pub async fn run(self) {
-        let Some(settings) = &self.settings else { return };
-        loop {
-            let outcome = match self.time_until_due(settings) {
-                Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
-                    tracing::info!(path = %path.display(), "backup made");
+    pub fn run(self) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let Some(settings) = &self.settings else { return };
+            loop {
+                let outcome = match self.time_until_due(settings) {
+                    Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
+                        tracing::info!(path = %path.display(), "backup made");
+                        POLL_INTERVAL
+                    }),
+                    next => next,
+                };
+                let wait = outcome.unwrap_or_else(|error| {
+                    tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
                     POLL_INTERVAL
-                }),
-                next => next,
-            };
-            let wait = outcome.unwrap_or_else(|error| {
-                tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
-                POLL_INTERVAL
-            });
-            if let Some(bucket) = &settings.bucket {
-                Self::upload(bucket, &settings.dir).await;
+                });
+                if let Some(bucket) = &settings.bucket {
+                    Self::upload(bucket, &settings.dir).await;
+                }
+                tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
             }
-            tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
-        }
+        })
     }
 
     async fn upload(bucket: &Url, dir: &Path) {

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use anyhow::anyhow;
 use axum::Router;
+use futures::future::BoxFuture;
 use postern_config::ConnectionLimits;
 use postern_core::model::Network;
 use postern_platform::telemetry::{RateLimit, metrics};
@@ -78,26 +79,33 @@ impl Listener {
     ///
     /// A request may be on its way on any open connection, and a proxy cannot repeat it safely if the connection
     /// closes. So each connection gets a short time for one last request.
-    pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
-        let Self { caps, limits, proxies, tls, is_main } = self;
-        let mut acceptor = Acceptor {
-            server: Arc::new(Server { router, limits, shutdown: shutdown.clone(), closing: CancellationToken::new() }),
-            proxies,
-            registry: Registry::new(caps),
-            tls,
-            is_main,
-            connections: JoinSet::new(),
-            near_limit_log: RateLimit::default(),
-            rejection_log: RateLimit::default(),
-        };
-        CloseReason::register_metrics();
-        shutdown.run_until_cancelled(acceptor.run(&socket)).await;
-        if let Err(error) = acceptor.accept_backlog(socket) {
-            tracing::warn!(%error, "cannot accept the last connections");
-        }
-        let _ = timeout(limits.last_request, acceptor.wait_for_connections()).await;
-        acceptor.server.closing.cancel();
-        acceptor.wait_for_connections().await;
+    pub fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let Self { caps, limits, proxies, tls, is_main } = self;
+            let mut acceptor = Acceptor {
+                server: Arc::new(Server {
+                    router,
+                    limits,
+                    shutdown: shutdown.clone(),
+                    closing: CancellationToken::new(),
+                }),
+                proxies,
+                registry: Registry::new(caps),
+                tls,
+                is_main,
+                connections: JoinSet::new(),
+                near_limit_log: RateLimit::default(),
+                rejection_log: RateLimit::default(),
+            };
+            CloseReason::register_metrics();
+            shutdown.run_until_cancelled(acceptor.run(&socket)).await;
+            if let Err(error) = acceptor.accept_backlog(socket) {
+                tracing::warn!(%error, "cannot accept the last connections");
+            }
+            let _ = timeout(limits.last_request, acceptor.wait_for_connections()).await;
+            acceptor.server.closing.cancel();
+            acceptor.wait_for_connections().await;
+        })
     }
 }
 

@@ -68,16 +68,18 @@ struct RenewalPlan {
 
 impl AcmeClient {
     /// Runs the certificate renewal loop.
-    pub async fn run(self: Arc<Self>) {
-        let mut plan = None;
-        let log_limit = RateLimit::default();
-        loop {
-            let delay = self.renew_if_due(&mut plan, &log_limit).await.unwrap_or_else(|error| {
-                tracing::error!(error = format!("{error:#}"), "no certificate was issued");
-                RETRY_DELAY
-            });
-            tokio::time::sleep(delay).await;
-        }
+    pub fn run(self: Arc<Self>) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let mut plan = None;
+            let log_limit = RateLimit::default();
+            loop {
+                let delay = self.renew_if_due(&mut plan, &log_limit).await.unwrap_or_else(|error| {
+                    tracing::error!(error = format!("{error:#}"), "no certificate was issued");
+                    RETRY_DELAY
+                });
+                tokio::time::sleep(delay).await;
+            }
+        })
     }
 
     /// Loads the stored certificate, and orders one if it is missing or due. Returns the delay until the next call.

@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
+use futures::future::BoxFuture;
 use metrics::{Counter, counter};
 use postern_app::email::EmailQueue;
 use postern_app::users::Users;
@@ -227,43 +228,45 @@ impl Queue {
 
     /// Delivers emails until `shutdown`, then leases no more and waits a limited time for deliveries in progress.
     /// Unfinished emails are sent again after their leases have expired.
-    pub async fn run(self, shutdown: CancellationToken) {
-        let mut deliveries = Deliveries::default();
-        let mut limit = ConcurrencyLimit::new();
-        let mut store_is_up = true;
-        let mut last_attempt = None;
-        loop {
-            match self.start_due_deliveries(&mut deliveries, &limit).await {
-                Ok(()) => store_is_up = true,
-                // The store logs its own failures; this line reports the effect on emails.
-                Err(error) if std::mem::replace(&mut store_is_up, false) => {
-                    tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
+    pub fn run(self, shutdown: CancellationToken) -> BoxFuture<'static, ()> {
+        Box::pin(async move {
+            let mut deliveries = Deliveries::default();
+            let mut limit = ConcurrencyLimit::new();
+            let mut store_is_up = true;
+            let mut last_attempt = None;
+            loop {
+                match self.start_due_deliveries(&mut deliveries, &limit).await {
+                    Ok(()) => store_is_up = true,
+                    // The store logs its own failures; this line reports the effect on emails.
+                    Err(error) if std::mem::replace(&mut store_is_up, false) => {
+                        tracing::warn!(target: "postern::mail", %error, "email delivery paused: the store is unavailable");
+                    }
+                    Err(_) => {}
                 }
-                Err(_) => {}
+                if deliveries.is_empty() && self.is_probe_due(last_attempt) {
+                    deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
+                }
+                if !deliveries.is_empty() {
+                    last_attempt = Some(Instant::now());
+                }
+                self.transport.close_idle_connections();
+                let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
+                tokio::select! {
+                    () = shutdown.cancelled() => break,
+                    Some(feedback) = deliveries.join_next() => match feedback {
+                        Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
+                        Feedback::Objected => limit.lower(self.clock.now()),
+                        Feedback::Accepted | Feedback::None => {}
+                    },
+                    () = self.wake.notified() => {}
+                    () = sleep(self.options.poll_interval) => {}
+                }
             }
-            if deliveries.is_empty() && self.is_probe_due(last_attempt) {
-                deliveries.bulk.spawn(self.clone().probe(shutdown.clone()));
+            let drain = async { while deliveries.join_next().await.is_some() {} };
+            if timeout(self.options.grace, drain).await.is_err() {
+                tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
             }
-            if !deliveries.is_empty() {
-                last_attempt = Some(Instant::now());
-            }
-            self.transport.close_idle_connections();
-            let is_at_limit = deliveries.len() >= limit.total() || deliveries.bulk.len() >= limit.bulk();
-            tokio::select! {
-                () = shutdown.cancelled() => break,
-                Some(feedback) = deliveries.join_next() => match feedback {
-                    Feedback::Accepted if is_at_limit => limit.raise(self.clock.now()),
-                    Feedback::Objected => limit.lower(self.clock.now()),
-                    Feedback::Accepted | Feedback::None => {}
-                },
-                () = self.wake.notified() => {}
-                () = sleep(self.options.poll_interval) => {}
-            }
-        }
-        let drain = async { while deliveries.join_next().await.is_some() {} };
-        if timeout(self.options.grace, drain).await.is_err() {
-            tracing::warn!(target: "postern::mail", "stopping during deliveries; unfinished emails are sent again when their leases expire");
-        }
+        })
     }
 
     /// Starts the delivery of due emails, up to the limits.
