@@ -1,8 +1,10 @@
 //! The signature algorithms that an application can choose (RFC 7518 §3.1).
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "UPPERCASE")]
 pub enum Algorithm {
     #[default]
     Rs256,
@@ -12,11 +14,8 @@ pub enum Algorithm {
 impl Algorithm {
     pub const ALL: [Self; 2] = [Self::Rs256, Self::Es256];
 
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Rs256 => "RS256",
-            Self::Es256 => "ES256",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {

@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum Scope {
+    #[strum(serialize = "openid")]
     OpenId,
     Profile,
     Email,
@@ -18,14 +21,8 @@ pub type Scopes = BTreeSet<Scope>;
 impl Scope {
     pub const ALL: [Self; 5] = [Self::OpenId, Self::Profile, Self::Email, Self::Groups, Self::OfflineAccess];
 
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::OpenId => "openid",
-            Self::Profile => "profile",
-            Self::Email => "email",
-            Self::Groups => "groups",
-            Self::OfflineAccess => "offline_access",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     pub(super) fn from_name(name: &str) -> Option<Self> {

@@ -9,6 +9,7 @@ use std::time::Duration;
 use postern_core::model::Timestamp;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
+use strum::IntoStaticStr;
 
 use super::event::{Action, ActorKind, AuditEvent, first_id_at};
 use super::packed::PackedEvent;
@@ -32,7 +33,8 @@ const MAX_SEGMENT_SPAN: Duration = Duration::from_hours(24);
 pub(super) const COUNTED_DAYS: i64 = 30;
 
 /// A part of the log that has its own share of the space.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub(super) enum Class {
     /// Changes to accounts, and what operators do.
     Changes,
@@ -61,11 +63,8 @@ impl Class {
         }
     }
 
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Changes => "changes",
-            Self::Activity => "activity",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the names that the chains of this class can have, in the order in which they are used.

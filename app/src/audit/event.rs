@@ -2,6 +2,7 @@
 
 use postern_core::model::{AppPasswordId, EmailAddress, EventKind, FactorKind, Timestamp, User, UserId};
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use utoipa::ToSchema;
 
 tokio::task_local! {
@@ -208,7 +209,8 @@ pub struct AuditedApplication {
 }
 
 /// How an actor was authenticated.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum ActorKind {
     /// Not as an account. The request may still have had a link, an API secret or a share.
     Anonymous,
@@ -229,19 +231,8 @@ pub enum ActorKind {
 }
 
 impl ActorKind {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Anonymous => "anonymous",
-            Self::Session => "session",
-            Self::AppPassword => "app_password",
-            Self::AdminToken => "admin_token",
-            Self::AdminPassword => "admin_password",
-            Self::CommandLine => "command_line",
-            Self::Demo => "demo",
-            Self::System => "system",
-            Self::Directory => "directory",
-            Self::Radius => "radius",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 }
 

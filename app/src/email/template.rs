@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use askama::Template;
+use strum::IntoStaticStr;
 
 use crate::branding::{Accent, Branding};
 use crate::i18n::{self, Message, time};
@@ -87,7 +88,8 @@ impl Content {
 }
 
 /// A form that requests an email code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum CodeForm {
     ConfirmAddress,
     SignIn,
@@ -111,15 +113,8 @@ impl CodeForm {
     }
 
     /// Returns the name by which [`Self::link`] identifies the form.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::ConfirmAddress => "confirm-address",
-            Self::SignIn => "sign-in",
-            Self::StepUp => "step-up",
-            Self::ChangeAddress => "change-address",
-            Self::ApiKeys => "api-keys",
-            Self::DisableApiKey => "disable-api-key",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the path and query of the email's button. It leads to the form in the browser that requested the code.

@@ -5,11 +5,13 @@ use http::StatusCode;
 use postern_core::engine;
 use postern_core::model::Network;
 use serde_json::json;
+use strum::IntoStaticStr;
 
 use crate::applications::{Monitor, RefusedRequest};
 
 /// The value of `error`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum ErrorCode {
     AccessDenied,
     ConsentRequired,
@@ -29,24 +31,8 @@ pub enum ErrorCode {
 }
 
 impl ErrorCode {
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::AccessDenied => "access_denied",
-            Self::ConsentRequired => "consent_required",
-            Self::InteractionRequired => "interaction_required",
-            Self::InvalidClient => "invalid_client",
-            Self::InvalidGrant => "invalid_grant",
-            Self::InvalidRequest => "invalid_request",
-            Self::InvalidScope => "invalid_scope",
-            Self::InvalidToken => "invalid_token",
-            Self::LoginRequired => "login_required",
-            Self::RequestNotSupported => "request_not_supported",
-            Self::RequestUriNotSupported => "request_uri_not_supported",
-            Self::ServerError => "server_error",
-            Self::TemporarilyUnavailable => "temporarily_unavailable",
-            Self::UnsupportedGrantType => "unsupported_grant_type",
-            Self::UnsupportedResponseType => "unsupported_response_type",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns an error with this code. `description` must not quote the request.

@@ -36,7 +36,7 @@ pub(super) enum Rejection {
 
 impl Rejection {
     /// Returns the name in logs, metrics and an application's refusals.
-    pub const fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::UnknownUser => "unknown_user",
             Self::Refused(refusal) => refusal.name(),

@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 
 use postern_core::model::{Code, Secret};
+use strum::IntoStaticStr;
 
 use super::packet::{Packet, attribute, code};
 use crate::applications::RadiusConnection;
@@ -13,30 +14,26 @@ const MICROSOFT: [u8; 4] = 311_u32.to_be_bytes();
 const MS_CHAP_RESPONSES: [u8; 2] = [1, 25];
 
 /// Why a datagram gets no response.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub(super) enum Discard {
     UnknownClient,
     Malformed,
     /// It is neither an Access-Request nor a Status-Server.
+    #[strum(serialize = "unsupported_request")]
     UnsupportedCode,
     MissingMessageAuthenticator,
     /// The Message-Authenticator is missing where no application is excepted: in a Status-Server (RFC 5997 §3), or
     /// beside a Proxy-State, with which an attacker on the path could forge the response (CVE-2024-3596).
+    #[strum(serialize = "unsigned_request")]
     UnsignedStatusOrProxyState,
     WrongSecret,
 }
 
 impl Discard {
     /// Returns the name in logs, metrics and an application's refusals.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::UnknownClient => "unknown_client",
-            Self::Malformed => "malformed",
-            Self::UnsupportedCode => "unsupported_request",
-            Self::MissingMessageAuthenticator => "missing_message_authenticator",
-            Self::UnsignedStatusOrProxyState => "unsigned_request",
-            Self::WrongSecret => "wrong_secret",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Tells operators what helps, because the client sees only a timeout.

@@ -14,6 +14,7 @@ use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId};
 use postern_core::port::{Key, Revision, StoreError};
+use strum::IntoStaticStr;
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::records::{PeopleCursor, PersonRow, Standing};
@@ -63,7 +64,8 @@ impl AccountStatus {
 }
 
 /// The order of a list of accounts.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum AccountOrder {
     #[default]
     Newest,
@@ -116,15 +118,8 @@ type SortKey<'a> = (i64, &'a str, UserId);
 impl AccountOrder {
     pub const ALL: [Self; 6] = [Self::Newest, Self::Name, Self::Address, Self::LastSignIn, Self::Status, Self::Level];
 
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Newest => "newest",
-            Self::Name => "name",
-            Self::Address => "address",
-            Self::LastSignIn => "last-sign-in",
-            Self::Status => "status",
-            Self::Level => "level",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     fn key(self, id: UserId, row: &PersonRow) -> SortKey<'_> {

@@ -10,6 +10,7 @@ use http::{HeaderMap, HeaderName};
 use ipnet::IpNet;
 use postern_app::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
 use postern_core::model::Network;
+use strum::IntoStaticStr;
 
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
@@ -32,7 +33,8 @@ pub struct Client {
     pub header_error: Option<ForwardedForError>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum ForwardedForError {
     /// There is no `X-Forwarded-For`.
     Missing,
@@ -42,11 +44,8 @@ pub enum ForwardedForError {
 
 impl ForwardedForError {
     /// Returns the label used in logs and metrics.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Missing => "missing",
-            Self::Unreadable => "unreadable",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use strum::IntoStaticStr;
 
 use super::outcome::UseCaseError;
 use super::{
@@ -20,7 +21,8 @@ use crate::rules::limits;
 const CHALLENGE_RATE_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(5) };
 
 /// The ceremony type. It is part of the store key, so a response cannot match a ceremony of another type.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum CeremonyKind {
     /// Registering a WebAuthn credential.
     Registration,
@@ -33,13 +35,8 @@ pub enum CeremonyKind {
 }
 
 impl CeremonyKind {
-    const fn name(self) -> &'static str {
-        match self {
-            Self::Registration => "registration",
-            Self::Authentication => "authentication",
-            Self::U2fRegistration => "u2f-registration",
-            Self::U2fAuthentication => "u2f-authentication",
-        }
+    fn name(self) -> &'static str {
+        self.into()
     }
 
     fn key<T>(self, slot: &str, challenge_hash: &str) -> RecordKey<T> {

@@ -2,6 +2,7 @@
 //! because it can be sent before there is an account.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
@@ -36,7 +37,8 @@ impl Factor for EmailFactor {
 }
 
 /// The purpose of an email code. The code is accepted for no other purpose.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "kebab-case")]
 pub enum Purpose {
     /// Verifying ownership of an email address.
     Prove,
@@ -51,12 +53,8 @@ impl Purpose {
     pub const ALL: [Self; 3] = [Self::Prove, Self::SignIn, Self::ChangeAddress];
 
     /// Returns the name used in store keys.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Prove => "prove",
-            Self::SignIn => "sign-in",
-            Self::ChangeAddress => "change-address",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 }
 

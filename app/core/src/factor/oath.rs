@@ -1,12 +1,13 @@
 //! HMAC-based codes (RFC 4226 §5.3), the basis of both HOTP and TOTP.
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use subtle::ConstantTimeEq;
 
 use crate::model::{Refusal, Secret, secret};
 
 /// The hash function of the HMAC (RFC 6238 §1.2). SHA1 is the default, because some apps ignore other settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 pub enum Algorithm {
     /// HMAC-SHA-1, with secrets of 20 bytes.
     #[default]
@@ -22,12 +23,8 @@ impl Algorithm {
     pub const ALL: [Self; 3] = [Self::SHA1, Self::SHA256, Self::SHA512];
 
     /// Returns the name in `otpauth:` URIs and in the API.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::SHA1 => "SHA1",
-            Self::SHA256 => "SHA256",
-            Self::SHA512 => "SHA512",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the secret length in bytes, equal to the hash output size (RFC 4226 §4 R6, RFC 6238 §5.1).

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use data_encoding::{BASE64, HEXLOWER};
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use subtle::{Choice, ConstantTimeEq as _};
 use uuid::Uuid;
 
@@ -210,7 +211,8 @@ pub enum SuspensionCause {
 }
 
 /// The state of a client, derived from its record.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum ClientState {
     /// The API key is awaiting activation.
     Waiting,
@@ -226,14 +228,8 @@ pub enum ClientState {
 
 impl ClientState {
     /// Returns the state as one lower-case word, for operators.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Waiting => "waiting",
-            Self::Active => "active",
-            Self::Rotating => "rotating",
-            Self::Rotated => "rotated",
-            Self::Disabled(_) => "disabled",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 }
 

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::{FactorKind, Network, RadiusRefusal, Timestamp};
 
@@ -141,17 +142,22 @@ pub enum EventKind {
 }
 
 /// An activity log category. Each has its own capacity, so that frequent events cannot evict important ones.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, IntoStaticStr)]
 pub enum ActivityCategory {
     /// Account-wide changes and security warnings.
+    #[strum(serialize = "activity")]
     Account,
     /// Factors added and removed.
+    #[strum(serialize = "activity/factors")]
     Factors,
     /// Sign-ins and sign-outs.
+    #[strum(serialize = "activity/sign-ins")]
     SignIns,
     /// Events that a session can cause any number of times.
+    #[strum(serialize = "activity/routine")]
     Routine,
     /// Refused attempts that a stranger can cause.
+    #[strum(serialize = "activity/refusals")]
     Refusals,
 }
 
@@ -163,14 +169,8 @@ impl ActivityCategory {
     pub const MAX_CAPACITY: usize = Self::Account.capacity();
 
     /// Returns the name of the category's log in the store.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Account => "activity",
-            Self::Factors => "activity/factors",
-            Self::SignIns => "activity/sign-ins",
-            Self::Routine => "activity/routine",
-            Self::Refusals => "activity/refusals",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns how many events the category keeps.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 
 use super::Timestamp;
 
@@ -78,7 +79,8 @@ impl RadiusFailures {
 }
 
 /// Why an account's attempt over RADIUS was refused. The client is never told. Variant names are persisted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
 pub enum RadiusRefusal {
     /// The code is that of none of the account's authenticator apps and hardware tokens.
     WrongCode,
@@ -103,17 +105,8 @@ pub enum RadiusRefusal {
 
 impl RadiusRefusal {
     /// Returns the name in logs, metrics and an application's refusals.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::WrongCode => "wrong_code",
-            Self::ReplayedCode => "replayed_code",
-            Self::Throttled { .. } => "throttled",
-            Self::Locked => "locked",
-            Self::NotAllowed => "not_allowed",
-            Self::Disabled => "disabled",
-            Self::NoAuthenticator => "no_authenticator",
-            Self::MailboxNotVerified => "mailbox_not_verified",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns whether a code was compared, so that the attempt counts towards a lockout.

@@ -3,13 +3,15 @@
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
+use strum::IntoStaticStr;
 use subtle::ConstantTimeEq as _;
 
 use super::{AppPasswordId, AppPasswordValue, FactorId, IdError, Secret, Timestamp, secret};
 
 /// What an account may do in the admin console and API.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 #[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
 pub enum Role {
     /// May do everything.
     Administrator,
@@ -29,12 +31,8 @@ impl Role {
     pub const ALL: [Self; 3] = [Self::Administrator, Self::HelpDesk, Self::Auditor];
 
     /// Returns the name used in commands, the API and the audit log.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::Administrator => "administrator",
-            Self::HelpDesk => "help-desk",
-            Self::Auditor => "auditor",
-        }
+    pub fn name(self) -> &'static str {
+        self.into()
     }
 
     /// Returns the permissions of the role.
@@ -56,19 +54,24 @@ impl FromStr for Role {
 }
 
 /// A group of admin operations. Permissions are also the scopes of an [`AdminToken`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, IntoStaticStr)]
 pub enum Permission {
     /// Reading accounts, invitations and hardware tokens.
+    #[strum(serialize = "accounts:read")]
     ReadAccounts,
     /// Inviting without groups or a user name, unlocking, recovering, disabling and enabling, and assigning hardware
     /// tokens.
+    #[strum(serialize = "accounts:support")]
     SupportAccounts,
     /// Choosing user names, changing groups and addresses, deleting accounts, importing hardware tokens and registering
     /// applications.
+    #[strum(serialize = "accounts:manage")]
     ManageAccounts,
     /// Granting and revoking roles. Also needed for any change to an account that has a role.
+    #[strum(serialize = "roles:manage")]
     ManageRoles,
     /// Reading, exporting and verifying the audit log.
+    #[strum(serialize = "audit:read")]
     ReadAuditLog,
 }
 
@@ -78,14 +81,8 @@ impl Permission {
         [Self::ReadAccounts, Self::SupportAccounts, Self::ManageAccounts, Self::ManageRoles, Self::ReadAuditLog];
 
     /// Returns the name of the scope.
-    pub const fn scope(self) -> &'static str {
-        match self {
-            Self::ReadAccounts => "accounts:read",
-            Self::SupportAccounts => "accounts:support",
-            Self::ManageAccounts => "accounts:manage",
-            Self::ManageRoles => "roles:manage",
-            Self::ReadAuditLog => "audit:read",
-        }
+    pub fn scope(self) -> &'static str {
+        self.into()
     }
 
     /// Returns whether the permission allows changes.

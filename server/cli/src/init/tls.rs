@@ -9,6 +9,7 @@ use postern_core::port::Clock as _;
 use postern_listener::Certificate;
 use postern_platform::SystemClock;
 use serde::Serialize;
+use strum::IntoStaticStr;
 
 use super::draft::{Draft, flag};
 use super::layout::Layout;
@@ -20,8 +21,9 @@ const ADDRESS_BEHIND_PROXY: &str = "127.0.0.1:3000";
 const LOCAL_PROXIES: &str = "127.0.0.1,::1";
 
 /// What terminates TLS. Without a terminal, the first variant that suits the other settings is the default.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ValueEnum, IntoStaticStr)]
 #[serde(rename_all = "lowercase")]
+#[strum(serialize_all = "snake_case")]
 pub(super) enum Termination {
     Proxy,
     Acme,
@@ -30,11 +32,7 @@ pub(super) enum Termination {
 
 impl Termination {
     fn name(self) -> &'static str {
-        match self {
-            Self::Proxy => "proxy",
-            Self::Acme => "acme",
-            Self::Files => "files",
-        }
+        self.into()
     }
 
     fn description(self) -> &'static str {
