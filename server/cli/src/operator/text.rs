@@ -16,6 +16,7 @@ use postern_app::setup::IssuedSetupLink;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;
+use unicode_width::UnicodeWidthStr as _;
 
 const UNBLOCK: &str = "Run `postern accounts unblock`.";
 
@@ -183,13 +184,14 @@ pub fn clients(clients: &[ClientSummary]) -> String {
     table(["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED"], clients.iter().map(row))
 }
 
-/// Formats rows as columns with equal widths.
+/// Formats rows as columns with equal widths, as a terminal shows them (Unicode Standard Annex #11).
 pub fn table<const COLUMNS: usize>(heading: [&str; COLUMNS], rows: impl Iterator<Item = [String; COLUMNS]>) -> String {
     let rows: Vec<_> = std::iter::once(heading.map(str::to_owned)).chain(rows).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let width = |column: usize| rows.iter().map(|row| row[column].width()).max().unwrap_or(0);
     let widths: [usize; COLUMNS] = std::array::from_fn(width);
+
     let line = |row: &[String; COLUMNS]| {
-        let cells = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}"));
+        let cells = row.iter().zip(widths).map(|(cell, width)| format!("{cell}{}", " ".repeat(width - cell.width())));
         format!("{}\n", cells.collect::<Vec<_>>().join("  ").trim_end())
     };
     rows.iter().map(line).collect()
@@ -583,5 +585,13 @@ mod tests {
     fn event_names_are_split_into_lowercase_words() {
         assert_eq!(split_camel_case("SessionsEnded"), "sessions ended");
         assert_eq!(split_camel_case("Passed"), "passed");
+    }
+
+    #[test]
+    fn columns_line_up_after_wide_and_combining_characters() {
+        let rows = [["山田太郎", "taro"], ["Zoe\u{308}", "zoe"]].map(|row| row.map(str::to_owned));
+        let text = table(["NAME", "USER"], rows.into_iter());
+
+        assert_eq!(text, "NAME      USER\n山田太郎  taro\nZoe\u{308}       zoe\n");
     }
 }
