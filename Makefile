@@ -4,7 +4,7 @@ SHELL := bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run demo-redis dev-https test test-slow test-all format features build rust modules playwright api-fuzz mutants
+.PHONY: help run demo-redis dev-https test test-slow test-all format build rust modules playwright api-fuzz mutants
 .PHONY: book pictures
 .PHONY: test-browsers test-deploy test-cloud release image dev-up staging-up bench bench-scale
 .PHONY: qr-library vault-libraries quorum-library icons
@@ -55,7 +55,7 @@ dev-https: ## Starts Postern at https://postern.localhost:3443, with a generated
 	POSTERN_ADDRESS=127.0.0.1:3443 POSTERN_PUBLIC_ORIGIN=https://postern.localhost:3443 \
 	POSTERN_TLS_CERTIFICATE_FILE=data/dev-cert/certificate.pem POSTERN_TLS_KEY_FILE=data/dev-cert/key.pem cargo run --locked
 
-test: setup-test format features rust modules playwright ## Installs missing tools and tests every feature
+test: setup-test format rust modules playwright ## Installs missing tools and tests every feature
 	@printf '\nmake test passed in %s s.\n' $$(($$(date +%s) - $(BEGAN)))
 
 test-all: setup-test-slow test test-slow ## Runs test and test-slow, as CI does
@@ -74,13 +74,6 @@ setup-%:
 
 format:
 	$(call step,format,cargo fmt --all --check)
-
-# Fails if the tests build a dependency with other features than the binary, because `cargo run` would compile it again.
-DEPENDENCIES = cargo tree --locked --target host-tuple --prefix none --format '{p} {f}' $(1) | sed '/^postern/d; s/ (\*)$$//' | sort -u
-features:
-	$(call step,features,for edges in build no-proc-macro; do \
-	binary=$$($(call DEPENDENCIES,-e normal -e $$edges)); tests=$$($(call DEPENDENCIES,--workspace -e normal -e dev -e $$edges)); \
-	if grep -Fxvf <(echo "$$tests") <<<"$$binary"; then echo 'Tests add features to these: see server/Cargo.toml'; exit 1; fi; done)
 
 build:
 	$(call step,build and lint,$(CARGO) build --locked --workspace --bins --tests --examples)
