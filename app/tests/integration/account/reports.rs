@@ -1,7 +1,5 @@
 //! "This wasn't me" links: revoking sessions, suspending factors and reverting email address changes.
 
-use std::sync::Arc;
-
 use postern_app::account::RestoreRequirement;
 use postern_app::email::ReportEffects;
 use postern_core::engine::Result;
@@ -12,7 +10,7 @@ use postern_testing::Authenticator;
 use crate::harness::accounts::{
     BOB, HOUR, MILLISECOND, MINUTE, email_account, hotp, link_token_in, link_token_sent_to, ticket, totp, with_totp,
 };
-use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, code, concurrently};
+use crate::harness::{ADA, Options, Phone, ResultExt, TestApp, Visitor, code, concurrently, masters};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
     app.portal.reports.report(&app.visitor().await.context, link).await.done()
@@ -192,7 +190,7 @@ async fn forged_not_me_link_is_rejected() {
     let ada = email_account(&app).await;
     let link = ticket(&app).await;
     let reader = app.visitor().await;
-    let other_app = TestApp::over(Arc::default(), Arc::default(), &[9], 9, 1).await.expect("startup");
+    let other_app = TestApp::start(Options { masters: masters(&[9]), seed: 9, ..Options::default() }).await;
     other_app.visitor().await.sign_in(BOB).await;
     let mut tampered = Vec::new();
     for index in [0, link.len() / 2, link.len() - 2] {

@@ -2,77 +2,38 @@
 
 use std::net::IpAddr;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
-use async_trait::async_trait;
 use postern_app::admin::{Admin, AdminAuthenticator, Login};
-use postern_app::backend::{Adapters, Settings};
-use postern_app::{Services, factors};
-use postern_core::model::{Network, Refusal, Secret};
-use postern_core::port::{BlockingPool, Clock as _, Work, WorkError, WorkOrder, WorkSlot};
+use postern_core::model::{Network, Refusal};
+use postern_core::port::Clock as _;
 use postern_core::seal::PasswordHash;
-use postern_testing::{ManualClock, MemoryStore, SeededEntropy};
 
-use crate::harness::operator::refusal;
+use crate::harness::{CountingPool, Options, ResultExt, TestApp};
 
 const PASSWORD: &str = "correct horse battery";
 const CLIENT_IP: &str = "192.0.2.7";
 const OTHER_IP: &str = "198.51.100.7";
 
-/// A blocking pool that runs jobs inline and counts them.
-#[derive(Default)]
-struct CountingPool(Arc<AtomicU32>);
-
-impl BlockingPool for CountingPool {
-    fn reserve(&self, _: WorkOrder) -> Result<Box<dyn WorkSlot>, WorkError> {
-        Ok(Box::new(Self(Arc::clone(&self.0))))
-    }
-}
-
-#[async_trait]
-impl WorkSlot for CountingPool {
-    async fn run(self: Box<Self>, work: Work) {
-        self.0.fetch_add(1, Ordering::Relaxed);
-        work();
-    }
-}
-
 struct AdminFixture {
     authenticator: AdminAuthenticator,
-    store: Arc<MemoryStore>,
-    clock: Arc<ManualClock>,
+    app: TestApp,
     blocking_pool: Arc<CountingPool>,
 }
 
 impl AdminFixture {
     async fn open() -> Self {
-        let store = Arc::<MemoryStore>::default();
-        let clock = Arc::<ManualClock>::default();
-        let blocking_pool = Arc::default();
-        let adapters = Adapters {
-            store: store.clone(),
-            clock: clock.clone(),
-            entropy: Arc::new(SeededEntropy::new(1)),
-            blocking_pool: Arc::<CountingPool>::clone(&blocking_pool),
-            on_email_queued: Arc::new(|| {}),
-        };
-        let portal =
-            Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
-                .await
-                .expect("startup");
+        let blocking_pool = Arc::new(CountingPool::default());
+        let app = TestApp::start(Options { blocking_pool: blocking_pool.clone(), ..Options::default() }).await;
         let hash = PasswordHash::generate(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
         let admin = Admin { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
-        Self { authenticator: AdminAuthenticator::new(portal.backend.clone(), admin), store, clock, blocking_pool }
+        Self { authenticator: AdminAuthenticator::new(app.portal.backend.clone(), admin), app, blocking_pool }
     }
 
     async fn log_in(&self, from: &str, user: &str, password: &str) -> Result<bool, Refusal> {
         let network = Network::from(from.parse::<IpAddr>().expect("an address"));
         let login = Login { user: user.to_owned().into(), password: password.to_owned().into() };
-        match self.authenticator.authenticate(network, login).await {
-            Ok(admitted) => Ok(admitted),
-            error => Err(refusal(error)),
-        }
+        self.authenticator.authenticate(network, login).await.or_refusal()
     }
 
     async fn log_in_correctly(&self, from: &str) -> Result<bool, Refusal> {
@@ -84,7 +45,7 @@ impl AdminFixture {
     }
 
     fn hash_count(&self) -> u32 {
-        self.blocking_pool.0.load(Ordering::Relaxed)
+        self.blocking_pool.jobs_run()
     }
 }
 
@@ -108,7 +69,7 @@ async fn five_wrong_passwords_throttle_the_network() {
     for _ in 0..5 {
         assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
     }
-    let until = fixture.clock.now() + Duration::from_secs(30);
+    let until = fixture.app.now() + Duration::from_secs(30);
     let hash_count = fixture.hash_count();
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Err(Refusal::Throttled { until }));
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Err(Refusal::Throttled { until }));
@@ -120,11 +81,11 @@ async fn five_wrong_passwords_throttle_the_network() {
         "throttled despite the cache"
     );
 
-    fixture.clock.advance(Duration::from_secs(30));
+    fixture.app.advance(Duration::from_secs(30));
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
-    let until = fixture.clock.now() + Duration::from_mins(1);
+    let until = fixture.app.now() + Duration::from_mins(1);
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Err(Refusal::Throttled { until }), "twice as long");
-    fixture.clock.advance(Duration::from_mins(1));
+    fixture.app.advance(Duration::from_mins(1));
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
     for _ in 0..5 {
         assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false), "success resets the count");
@@ -135,10 +96,10 @@ async fn five_wrong_passwords_throttle_the_network() {
 async fn wrong_passwords_never_cause_permanent_lockout() {
     let fixture = AdminFixture::open().await;
     for _ in 0..60 {
-        fixture.clock.advance(Duration::from_mins(15));
+        fixture.app.advance(Duration::from_mins(15));
         assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
     }
-    fixture.clock.advance(Duration::from_mins(15));
+    fixture.app.advance(Duration::from_mins(15));
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
 }
 
@@ -153,7 +114,7 @@ async fn only_correct_credentials_are_cached_for_a_minute() {
     assert_eq!(fixture.log_in_wrongly(CLIENT_IP).await, Ok(false));
     assert_eq!(fixture.log_in(CLIENT_IP, "rootcorrect", " horse battery").await, Ok(false));
     assert_eq!(fixture.hash_count(), 3);
-    fixture.clock.advance(Duration::from_mins(1));
+    fixture.app.advance(Duration::from_mins(1));
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
     assert_eq!(fixture.hash_count(), 4, "the cache has expired");
 }
@@ -161,14 +122,14 @@ async fn only_correct_credentials_are_cached_for_a_minute() {
 #[tokio::test]
 async fn store_outage_allows_login_and_throttles_failures_globally() {
     let fixture = AdminFixture::open().await;
-    fixture.store.set_down(true);
+    fixture.app.store.set_down(true);
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
     for n in 1..=5 {
         assert_eq!(fixture.log_in_wrongly(&format!("192.0.2.{n}")).await, Ok(false));
     }
-    let until = fixture.clock.now() + Duration::from_secs(30);
+    let until = fixture.app.now() + Duration::from_secs(30);
     assert_eq!(fixture.log_in_wrongly(OTHER_IP).await, Err(Refusal::Throttled { until }));
-    fixture.clock.advance(Duration::from_secs(30));
+    fixture.app.advance(Duration::from_secs(30));
     assert_eq!(fixture.log_in_correctly(CLIENT_IP).await, Ok(true));
 }
 
@@ -179,7 +140,7 @@ async fn slow_wrong_passwords_are_rate_limited_per_ipv6_48() {
     for number in 0..200 {
         assert_eq!(fixture.log_in_wrongly(&network(number)).await, Ok(false), "{number}");
     }
-    let until = fixture.clock.now() + Duration::from_mins(10);
+    let until = fixture.app.now() + Duration::from_mins(10);
     let hash_count = fixture.hash_count();
     assert_eq!(fixture.log_in_wrongly(&network(200)).await, Err(Refusal::Throttled { until }));
     assert_eq!(fixture.hash_count(), hash_count, "throttled attempts are not hashed");

@@ -1,26 +1,24 @@
 //! Whether somebody can sign in, and why not. Back-off, lockout, longer codes, closed sign-up and reserved addresses are
-//! in `operator`.
+//! in `support.rs`.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use postern_app::admin::SignInMethod::{EmailCode, Invitation, Passkey, RecoveryCode, RecoveryLink, SecondFactor};
 use postern_app::admin::{Reason, SignInMethod};
-use postern_app::backend::{Adapters, Settings};
+use postern_app::backend::Settings;
 use postern_app::users::Invitee;
-use postern_app::{Services, factors};
 use postern_core::factor::{security_key, totp};
 use postern_core::model::{FactorKind, Language, Refusal, Role, SendLimit};
 use postern_core::port::DeliveryError;
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
-use postern_testing::{Authenticator, InlinePool, SeededEntropy};
+use postern_testing::Authenticator;
 
 use super::roles::operator;
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{
     self, BOB, HOUR, MINUTE, email_account, recovery, with_key, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor, masters};
+use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {
     let diagnosis = app.portal.admin.diagnose(&address, None, None).await.done();
@@ -192,16 +190,7 @@ async fn key_stops_working_when_the_portal_moves_to_another_host() {
     let app = TestApp::open().await;
     with_key(&app).await;
     let name = app.portal.admin.account(&ADA).await.done().factors.remove(0).name;
-    let adapters = Adapters {
-        store: app.store.clone(),
-        clock: app.clock.clone(),
-        entropy: Arc::new(SeededEntropy::new(2)),
-        blocking_pool: Arc::new(InlinePool),
-        on_email_queued: Arc::new(|| {}),
-    };
-    let settings = Settings { origin: "https://sso.example.org".to_owned(), ..Settings::default() };
-    let moved =
-        Services::open(adapters, &masters(&[1]), settings, factors::built_in(1).methods()).await.expect("startup");
+    let moved = TestApp::start(Options { origin: "https://sso.example.org", ..app.peer() }).await.portal;
     let diagnosis = moved.admin.diagnose(&ADA, None, None).await.done();
     let host = ORIGIN.trim_start_matches("https://").to_owned();
     let reasons = vec![Reason::KeyForOtherHost { name, host }, Reason::RecoveryLinkNeeded];

@@ -10,7 +10,7 @@ use postern_app::users::{Invitee, tables};
 use postern_core::model::{Email, EmailKind, Language};
 use postern_core::port::{DeliveryError, Mailer, Store};
 
-use crate::harness::operator::{ADA, TestApp, address, refusal};
+use crate::harness::{ADA, ResultExt, TestApp, address};
 
 const NO_MAILBOX: &str = "550 5.1.1 no such user";
 
@@ -35,12 +35,12 @@ impl Mailer for RecordingMailer {
 
 async fn invite(app: &TestApp, to: &str) -> Email {
     app.portal.admin.invite(Invitee::new(address(to), Language::German)).await.expect("an invitation");
-    app.email().await
+    app.take_email().await
 }
 
 async fn code_email(app: &TestApp, to: &str) -> Email {
-    app.portal.email_codes.send(&app.person().await.context, CodeForm::SignIn, to).await.expect("a code");
-    app.email().await
+    app.portal.email_codes.send(&app.visitor().await.context, CodeForm::SignIn, to).await.expect("a code");
+    app.take_email().await
 }
 
 async fn record(app: &TestApp, email: &Email, result: Result<(), &DeliveryError>) {
@@ -232,7 +232,7 @@ async fn failed_test_email_returns_the_reply_and_is_not_shown_as_waiting() {
     app.account(ADA).await;
     let mailer =
         RecordingMailer { error: Some(|| DeliveryError::Transient("timed out".to_owned())), ..Default::default() };
-    let refused = refusal(app.portal.admin.send_test_email(&mailer, &address(ADA), None).await);
+    let refused = app.portal.admin.send_test_email(&mailer, &address(ADA), None).await.refusal();
     assert_eq!(refused, AdminRefusal::TestEmailFailed { reply: "timed out".to_owned() });
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Expired));
     assert_eq!(app.portal.admin.mail_status().await.expect("a status"), MailStatus::default());
@@ -249,7 +249,7 @@ async fn eleventh_test_email_in_ten_minutes_is_refused() {
         send(number).await.expect("accepted");
     }
     let until = app.now() + Duration::from_mins(10);
-    assert_eq!(refusal(send(10).await), AdminRefusal::TooManyTestEmails { until });
+    assert_eq!(send(10).await.refusal(), AdminRefusal::TooManyTestEmails { until });
     assert_eq!(mailer.emails.lock().expect("a lock").len(), 10);
     app.clock.set(until);
     send(10).await.expect("accepted");

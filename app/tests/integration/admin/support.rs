@@ -6,16 +6,41 @@ use postern_app::admin::{AccountQuery, AccountSummary, AdminRefusal, Reason};
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
 use postern_app::users::Invitee;
-use postern_core::factor::totp::Setting;
-use postern_core::model::{Language, NextAttempt, Refusal, SendLimit};
+use postern_core::model::{BrowserName, Language, NextAttempt, Refusal, SendLimit};
 use postern_core::rules::sign_up::SignUp;
 
-use crate::harness::operator::{ADA, CLIENT_IP, TestApp, address, refusal};
+use crate::harness::accounts::with_totp;
+use crate::harness::{ADA, Phone, ResultExt, TestApp, Visitor, address};
 
+const CLIENT_IP: &str = "192.0.2.7";
 const EVE: &str = "eve@example.net";
 
 pub async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
     app.portal.admin.accounts(&AccountQuery::default(), None).await.expect("a list").items
+}
+
+impl TestApp {
+    pub async fn diagnose(&self, text: &str) -> Vec<Reason> {
+        self.portal.admin.diagnose(&address(text), None, None).await.done().reasons
+    }
+}
+
+/// Starts a session in Firefox at [`CLIENT_IP`].
+async fn firefox(app: &TestApp) -> Visitor {
+    let mut browser = app.visitor_from(CLIENT_IP.parse().expect("an address")).await;
+    browser.context.browser.name = BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) };
+    browser
+}
+
+/// Creates Ada's account with an authenticator app, and discards the emails about it.
+async fn enrolled(app: &TestApp) -> (Visitor, Phone) {
+    let enrolled = with_totp(app).await;
+    app.take_emails().await;
+    enrolled
+}
+
+async fn guess(ada: &Visitor, phone: &Phone) -> Refusal {
+    ada.submit_totp(&phone.wrong_code(ada.app.now())).await.refusal()
 }
 
 #[tokio::test]
@@ -24,14 +49,8 @@ async fn account_list_excludes_visitors() {
     app.account("zoe@example.org").await;
     let ada = app.account("Ada@Example.org").await;
     ada.enrol_totp().await;
-    let visitor = app.person().await;
-    visitor
-        .app
-        .portal
-        .totp
-        .begin_enrolment(&visitor.context, Setting::default(), None)
-        .await
-        .expect("a visitor's enrolment");
+    let visitor = app.visitor().await;
+    visitor.start_totp().await;
     let mut accounts = accounts(&app).await;
     accounts.sort_by(|one, other| one.address.address.cmp(&other.address.address));
     let shown: Vec<_> = accounts
@@ -45,9 +64,9 @@ async fn account_list_excludes_visitors() {
 #[tokio::test]
 async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     let app = TestApp::open().await;
-    let phone = app.account(ADA).await.enrol_totp().await;
+    let phone = firefox(&app).await.sign_in(ADA).await.enrol_totp().await;
     app.advance(Duration::from_mins(5));
-    let view = app.portal.admin.account(&address("ADA@example.org")).await.expect("an account");
+    let view = app.portal.admin.account(&address(&ADA.to_uppercase())).await.expect("an account");
     assert_eq!(view.address.address, ADA);
     assert_eq!(view.factors.iter().map(|factor| factor.kind.as_str()).collect::<Vec<_>>(), ["totp"]);
     assert_eq!((view.sessions[0].browser.as_str(), view.sessions[0].network.as_str()), ("Firefox on Linux", CLIENT_IP));
@@ -57,7 +76,7 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     app.advance(Duration::from_hours(1));
     let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.sessions.is_empty(), "expired sessions are hidden: {view:?}");
-    assert_eq!(refusal(app.portal.admin.account(&address(EVE)).await), AdminRefusal::NoAccount);
+    assert_eq!(app.portal.admin.account(&address(EVE)).await.refusal(), AdminRefusal::NoAccount);
 }
 
 #[tokio::test]
@@ -70,39 +89,37 @@ async fn diagnosis_of_healthy_account_is_empty() {
 #[tokio::test]
 async fn throttled_factor_is_diagnosed_and_can_be_unblocked() {
     let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    let phone = ada.enrol_totp().await;
+    let (ada, phone) = enrolled(&app).await;
     for _ in 0..5 {
-        ada.fail_totp(&phone).await;
+        guess(&ada, &phone).await;
     }
     let until = (app.now() + Duration::from_secs(30)).rfc3339();
     assert_eq!(app.diagnose(ADA).await, [Reason::FactorWaits { factor: "totp".to_owned(), until }]);
-    assert!(matches!(ada.fail_totp(&phone).await, Refusal::Throttled { .. }));
-    assert!(app.email().await.subject.expose().contains("Five failed attempts to sign in to your account"));
+    assert!(matches!(guess(&ada, &phone).await, Refusal::Throttled { .. }));
+    assert!(app.take_email().await.subject.expose().contains("Five failed attempts to sign in to your account"));
     app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
-    assert!(matches!(ada.fail_totp(&phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
-    assert!(app.email().await.subject.expose().contains("An operator unlocked your account"));
-    assert!(ada.is_signed_in().await, "sessions go on");
+    assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
+    assert!(app.take_email().await.subject.expose().contains("An operator unlocked your account"));
+    assert!(ada.has_valid_session().await, "sessions go on");
 }
 
 #[tokio::test]
 async fn locked_factor_is_diagnosed_and_can_be_unblocked() {
     let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    let phone = ada.enrol_totp().await;
+    let (ada, phone) = enrolled(&app).await;
     for _ in 0..50 {
-        let Refusal::Wrong { next, .. } = ada.fail_totp(&phone).await else { panic!("expected `Wrong`") };
+        let Refusal::Wrong { next, .. } = guess(&ada, &phone).await else { panic!("expected `Wrong`") };
         if let NextAttempt::At(until) = next {
             app.clock.set(until);
         }
-        assert!(ada.is_signed_in().await, "the session stays active");
+        assert!(ada.has_valid_session().await, "the session stays active");
     }
-    assert_eq!(ada.fail_totp(&phone).await, Refusal::Blocked);
+    assert_eq!(guess(&ada, &phone).await, Refusal::Blocked);
     assert_eq!(app.diagnose(ADA).await, [Reason::FactorBlocked { factor: "totp".to_owned() }]);
     app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
-    assert!(matches!(ada.fail_totp(&phone).await, Refusal::Wrong { .. }));
+    assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { .. }));
 }
 
 #[tokio::test]
@@ -110,23 +127,19 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
     let app = TestApp::open().await;
     app.account(ADA).await;
     for _ in 0..2 {
-        let eve = app.person().await;
-        let correct_code = eve.request_code(ADA).await.expect("an email");
-        let wrong = format!("{}{}", if correct_code.starts_with('0') { "1" } else { "0" }, &correct_code[1..]);
+        let eve = app.visitor().await;
+        eve.request_sign_in(ADA).await.done();
+        let wrong = eve.wrong_emailed_code().await;
         for _ in 0..5 {
-            eve.app
-                .portal
-                .sign_in
-                .verify_email_code(&eve.context, &wrong.parse().expect("a code"))
-                .await
-                .expect_err("wrong");
+            eve.submit_sign_in_code(&wrong).await.refusal();
         }
     }
     assert_eq!(app.diagnose(ADA).await, [Reason::LongerCodes]);
     app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
-    app.emails().await;
-    assert_eq!(app.person().await.request_code(ADA).await.expect("an email").len(), 6);
+    let ada = app.visitor().await;
+    ada.request_sign_in(ADA).await.done();
+    assert_eq!(ada.emailed_code().await.len(), 6);
 }
 
 #[tokio::test]
@@ -139,7 +152,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
             .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")), None)
             .await
             .expect("a valid response");
-        app.person().await.request_code(ADA).await.expect("an email");
+        firefox(&app).await.request_sign_in(ADA).await.expect("an email");
     }
     let until = (app.now() + Duration::from_hours(1)).rfc3339();
     let diagnosis = app
@@ -156,54 +169,51 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
 #[tokio::test]
 async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    let phone = ada.enrol_totp().await;
+    let (ada, phone) = enrolled(&app).await;
     app.portal.recovery_codes.generate(&ada.context).await.expect("codes");
     for _ in 0..5 {
-        ada.fail_totp(&phone).await;
+        guess(&ada, &phone).await;
     }
-    app.emails().await;
-    let pending = app.person().await;
-    assert!(matches!(pending.sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
+    let pending = app.visitor().await;
+    assert!(matches!(pending.try_sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
+    app.take_emails().await;
     app.advance(Duration::from_secs(1));
     app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
-    let email = app.email().await;
+    let email = app.take_email().await;
     assert!(email.subject.expose().contains("An operator removed the second factors of your account"));
     assert!(email.text.expose().contains("an operator of the portal"));
-    assert!(!ada.is_signed_in().await);
+    assert!(!ada.has_valid_session().await);
     let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());
     assert_eq!(view.activity[0].what, "Reset");
     assert_eq!(app.diagnose(ADA).await, [Reason::RecoveryLinkNeeded]);
     assert!(email.text.expose().contains("recovery link") && !email.text.expose().contains("ticket="));
-    assert!(matches!(app.person().await.sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
+    assert!(matches!(app.visitor().await.try_sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
 }
 
 #[tokio::test]
 async fn ending_all_sessions_keeps_factors() {
     let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    ada.enrol_totp().await;
+    let (ada, _) = enrolled(&app).await;
     app.portal.admin.end_all_sessions(&address(ADA)).await.expect("done");
-    assert!(!ada.is_signed_in().await);
-    assert!(app.email().await.subject.expose().contains("Sessions of your account were ended"));
+    assert!(!ada.has_valid_session().await);
+    assert!(app.take_email().await.subject.expose().contains("Sessions of your account were ended"));
     assert_eq!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
 }
 
 #[tokio::test]
 async fn deleted_account_keeps_its_email_address_reserved() {
     let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    ada.enrol_totp().await;
+    let (ada, _) = enrolled(&app).await;
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
-    assert!(app.email().await.subject.expose().contains("Your account was deleted"));
+    assert!(app.take_email().await.subject.expose().contains("Your account was deleted"));
     assert!(accounts(&app).await.is_empty());
-    assert!(!ada.is_signed_in().await);
+    assert!(!ada.has_valid_session().await);
     assert_eq!(app.diagnose(ADA).await, [Reason::AddressReserved]);
     app.portal.admin.release_address(&address(ADA)).await.expect("released");
     assert_eq!(app.diagnose(ADA).await, [Reason::NoAccount]);
     let again = app.account(ADA).await;
-    assert!(again.is_signed_in().await);
+    assert!(again.has_valid_session().await);
     assert!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.is_empty());
 }
 
@@ -213,7 +223,7 @@ async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
     let ada = app.account(ADA).await;
     ada.change_address("new@example.net").await;
     app.portal.admin.delete_account(&address("new@example.net")).await.expect("done");
-    let notifications = app.emails().await;
+    let notifications = app.take_emails().await;
     let notifications =
         notifications.iter().filter(|email| email.subject.expose().contains("Your account was deleted"));
     assert_eq!(notifications.map(|email| email.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
@@ -224,30 +234,31 @@ async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
     let portal = &app.portal;
     let eve = address(EVE);
-    assert_eq!(refusal(portal.admin.unblock(&eve).await), AdminRefusal::NoAccount);
-    assert_eq!(refusal(portal.admin.reset_factors(&eve).await), AdminRefusal::NoAccount);
-    assert_eq!(refusal(portal.admin.end_all_sessions(&eve).await), AdminRefusal::NoAccount);
-    assert_eq!(refusal(portal.admin.delete_account(&eve).await), AdminRefusal::NoAccount);
-    assert!(app.emails().await.is_empty());
+    assert_eq!(portal.admin.unblock(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.reset_factors(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.end_all_sessions(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.delete_account(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert!(app.take_emails().await.is_empty());
 }
 
 #[tokio::test]
 async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed]);
-    assert_eq!(refusal(app.person().await.sign_in(ADA).await), Refusal::SignUpClosed);
+    assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::SignUpClosed);
+    app.take_emails().await;
     let invited = app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     assert_eq!(invited.until, (app.now() + Duration::from_hours(7 * 24)).rfc3339());
-    let email = app.email().await;
+    let email = app.take_email().await;
     assert_eq!(email.to, address(ADA));
-    assert!(email.text.expose().contains("http://localhost:3000/invitation?ticket="));
+    assert!(email.text.expose().contains("https://door.example.org/invitation?ticket="));
     assert_eq!(app.diagnose(ADA).await, [Reason::Invited { until: invited.until }]);
     app.account(ADA).await;
     assert_eq!(
-        refusal(app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await),
+        app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.refusal(),
         Refusal::AddressTaken.into()
     );
-    assert_eq!(refusal(app.person().await.sign_in(EVE).await), Refusal::SignUpClosed);
+    assert_eq!(app.visitor().await.try_sign_in(EVE).await.refusal(), Refusal::SignUpClosed);
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed], "an invitation is single-use");
 
@@ -270,7 +281,7 @@ async fn invitation_email_uses_requested_language() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     for (language, subject) in [(Language::German, "eingeladen"), (Language::English, "invited")] {
         app.portal.admin.invite(Invitee::new(address(ADA), language)).await.expect("done");
-        let email = app.email().await;
+        let email = app.take_email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }
 }
@@ -279,11 +290,11 @@ async fn invitation_email_uses_requested_language() {
 async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     app.portal.admin.invite(Invitee::new(address(ADA), Language::German)).await.expect("done");
-    app.email().await;
+    app.take_email().await;
     for (row, subject) in [("vpn,", "eingeladen"), ("vpn,en", "invited")] {
         let file = format!("address,groups,language\n{ADA},{row}\n");
         app.portal.admin.import_invitations(&file, &[], Language::French).await.expect("done");
-        let email = app.email().await;
+        let email = app.take_email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }
 }
@@ -292,5 +303,7 @@ async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one
 async fn invited_email_address_is_not_stored_in_plaintext() {
     let app = TestApp::open().await;
     app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
-    assert!(!app.store.contains_bytes(b"ada@example") && !app.store.contains_bytes(b"example.org"));
+    for part in ["Ada.Byron@", "ada.byron@", "xample.org"] {
+        assert!(!app.store.contains_bytes(part.as_bytes()), "{part}");
+    }
 }

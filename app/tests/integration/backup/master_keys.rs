@@ -7,7 +7,12 @@ use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_app::users::Invitee;
 use postern_core::model::Language;
 
-use crate::harness::operator::{ADA, TestApp, address};
+use crate::harness::{ADA, Options, TestApp, address, masters};
+
+/// Starts another instance with these [`masters`].
+async fn restart(app: &TestApp, keys: &[u8]) -> Result<TestApp, OpenError> {
+    TestApp::try_start(Options { masters: masters(keys), ..app.peer() }).await
+}
 
 async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
     let sum = |mut sum: RotationCounts, page| async move {
@@ -28,8 +33,9 @@ async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
 async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
-    let app_with_both_keys = app.restart(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
-    let missing = app.restart(&[2]).await.err();
+    let app_with_both_keys =
+        restart(&app, &[2, 1]).await.expect("the old key opens the records, and the new one seals");
+    let missing = restart(&app, &[2]).await.err();
     assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
 
     let counts = reseal(&app_with_both_keys, OLD_KEY_GRACE_PERIOD).await;
@@ -42,9 +48,9 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     app_with_both_keys.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
 
     app.advance(OLD_KEY_GRACE_PERIOD.saturating_sub(Duration::from_secs(1)));
-    assert!(app.restart(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
+    assert!(restart(&app, &[2]).await.is_err(), "sessions and emails are still sealed with the old key");
     app.advance(Duration::from_secs(1));
-    let new = app.restart(&[2]).await.expect("nothing needs the old key");
+    let new = restart(&app, &[2]).await.expect("nothing needs the old key");
     let account = new.portal.admin.account(&address(ADA)).await.expect("an account");
     assert_eq!((account.factors.len(), account.activity.is_empty()), (1, false));
 }
@@ -53,12 +59,12 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
 async fn key_that_another_instance_still_uses_is_not_retired() {
     let app = TestApp::open().await;
     // Rolling rotation: all instances first accept the new master key, then switch to encrypting with it.
-    let old = app.restart(&[1, 2]).await.expect("startup");
-    let new = app.restart(&[2, 1]).await.expect("startup");
+    let old = restart(&app, &[1, 2]).await.expect("startup");
+    let new = restart(&app, &[2, 1]).await.expect("startup");
     new.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
     old.portal.maintenance.check_store().await.expect("the instance that seals with the old key is well");
     app.advance(OLD_KEY_GRACE_PERIOD);
-    assert!(matches!(app.restart(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
+    assert!(matches!(restart(&app, &[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
 }
 
 #[tokio::test]
@@ -67,12 +73,12 @@ async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
     app.account(ADA).await.enrol_totp().await;
     app.portal.admin.invite(Invitee::new(address("bob@example.org"), Language::English)).await.expect("an invitation");
     let invited = app.diagnose("bob@example.org").await;
-    let app_with_both_keys = app.restart(&[2, 1]).await.expect("startup");
+    let app_with_both_keys = restart(&app, &[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
         assert_eq!(reseal(&app_with_both_keys, grace).await.unreadable, 0);
         app_with_both_keys.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
-    let new = app.restart(&[2]).await.expect("the old key is not needed");
+    let new = restart(&app, &[2]).await.expect("the old key is not needed");
     assert_eq!(new.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
     assert_eq!(new.diagnose("bob@example.org").await, invited);
 }

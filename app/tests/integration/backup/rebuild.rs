@@ -15,7 +15,7 @@ use crate::harness::{ADA, ResultExt, TestApp};
 async fn restore(app: &TestApp, backup: &Snapshot) -> TestApp {
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, backup, app.now()).await.expect("a restore");
-    TestApp::over(store, app.clock.clone(), &[1], 5, 1).await.expect("startup")
+    app.over(store).await
 }
 
 /// Restores the store as it is now, except that the record of `person` is the one in `earlier`.

@@ -10,7 +10,6 @@ use postern_app::gate::AppPasswordRequest;
 use postern_app::maintenance::{RestoreReport, Snapshot};
 use postern_app::sign_in::SignInOutcome;
 use postern_app::users::Invitee;
-use postern_app::vault::Vaults;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Language, Secret, SessionContext, User};
@@ -19,17 +18,15 @@ use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
 use postern_core::seal::Sealer;
 use postern_testing::{MemoryStore, SeededEntropy};
 
-use crate::harness::operator::{ADA, BrowserSession, TestApp, address};
 use crate::harness::restore::{back_up, restore_over};
-use crate::vault::setup as vault_app;
+use crate::harness::{ADA, TestApp, Visitor, address};
 
 const BOB: &str = "bob@example.org";
 const EVE: &str = "eve@example.org";
 
 async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
-    // Listing the master key twice changes the RNG seed, which avoids ID collisions with `app`.
-    let restored = app.over(store, &[1, 1]).await.expect("startup");
+    let restored = app.over(store).await;
     restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
     (restored, report)
 }
@@ -45,7 +42,7 @@ async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
     summaries.into_iter().map(|summary| AccountSummary { sessions: 0, ..summary }).collect()
 }
 
-fn user_key(person: &BrowserSession<'_>) -> Key {
+fn user_key(person: &Visitor) -> Key {
     postern_app::users::tables::user(person.context.session.user).untyped()
 }
 
@@ -90,7 +87,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.enrol_totp().await;
-    let visitor = app.person().await;
+    let visitor = app.visitor().await;
     create_app_password(&app, &ada.context).await;
     let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
@@ -106,10 +103,10 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
     let app = TestApp::open().await;
     app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
-    let email = app.email().await;
+    let email = app.take_email().await;
     let ticket = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     let before = backup(&app).await;
-    app.portal.sign_in.accept_invitation(&app.person().await.context, ticket).await.expect("a session");
+    app.portal.sign_in.accept_invitation(&app.visitor().await.context, ticket).await.expect("a session");
     let (restored, _) = restore(&app, &before, Arc::default()).await;
     assert!(restored.portal.sign_in.read_invitation(ticket).await.is_err());
     restored.account(ADA).await;
@@ -149,7 +146,7 @@ async fn restore_keeps_newer_account_records_and_notifies_owners() {
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
     for name in [BOB, "new@example.org"] {
         assert!(
-            matches!(restored.person().await.sign_in(name).await, Ok(SignInOutcome::SecondFactorRequired(_))),
+            matches!(restored.visitor().await.try_sign_in(name).await, Ok(SignInOutcome::SecondFactorRequired(_))),
             "{name}"
         );
     }
@@ -346,25 +343,23 @@ async fn vaults_can_be_restored_from_an_earlier_snapshot_than_accounts() {
 #[tokio::test]
 async fn restore_keeps_newer_vaults_and_replaces_corrupt_vault_from_backup() {
     let app = TestApp::open().await;
-    let vaults = Vaults::new(app.portal.backend.clone());
-    let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
     let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
-    vaults.add("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    vaults.add("changed", &["a", "b"]).await;
-    vaults.add("deleted", &["a"]).await;
+    app.add_entries("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    app.add_entries("changed", &["a", "b"]).await;
+    app.add_entries("deleted", &["a"]).await;
     let backup = backup(&app).await;
-    vaults.add("damaged", &["a"]).await;
-    vaults.remove("changed", &["a"]).await;
-    vaults.remove("deleted", &["a"]).await;
-    vaults.add("new", &["c"]).await;
+    app.add_entries("damaged", &["a"]).await;
+    app.remove_entries("changed", &["a"]).await;
+    app.remove_entries("deleted", &["a"]).await;
+    app.add_entries("new", &["c"]).await;
     let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
     app.store.remove(&page, app.now()).await.expect("a store");
     let (_, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.vaults_from_newer_store, report.vaults_from_backup), (2, 1));
-    assert_eq!(vaults.list("damaged").await.expect("a vault"), long);
-    assert_eq!(vaults.list("changed").await.expect("a vault"), ["b"]);
-    assert_eq!(vaults.list("new").await.expect("a vault"), ["c"]);
-    assert!(vaults.list("deleted").await.is_err());
+    assert_eq!(app.list_entries("damaged").await.expect("a vault"), long);
+    assert_eq!(app.list_entries("changed").await.expect("a vault"), ["b"]);
+    assert_eq!(app.list_entries("new").await.expect("a vault"), ["c"]);
+    assert!(app.list_entries("deleted").await.is_err());
 }
 
 #[tokio::test]
@@ -373,7 +368,7 @@ async fn backup_of_wiped_store_fails_until_restore() {
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     assert!(app.portal.maintenance.backup().await.is_err());
     app.advance(Duration::from_hours(1));
-    let command = app.over(app.store.clone(), &[1]).await.expect("startup");
+    let command = app.over(app.store.clone()).await;
     assert!(command.portal.maintenance.backup().await.is_err());
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert!(restored.portal.maintenance.backup().await.is_ok());
@@ -383,7 +378,7 @@ async fn backup_of_wiped_store_fails_until_restore() {
 async fn backup_contains_accounts_but_no_visitors() {
     let app = TestApp::with(Settings::default()).await;
     app.account(ADA).await;
-    app.person().await.enrol_totp().await;
+    app.visitor().await.enrol_totp().await;
     let backup = backup(&app).await;
     let count = |name: &str| backup.values.iter().filter(|value| value.key.name() == name).count();
     assert_eq!((count("user"), count("account-of-address")), (1, 1));

@@ -3,15 +3,12 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_app::backend::{Adapters, Settings};
-use postern_app::{Services, factors};
 use postern_core::model::Timestamp;
 use postern_core::port::{Scan, Scope, Store, StoreDecorator, StoreError, StoredValue};
-use postern_testing::{InlinePool, MemoryStore, SeededEntropy};
+use postern_testing::MemoryStore;
 
-use crate::harness::masters;
-use crate::harness::operator::{ADA, TestApp, address};
 use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, Options, TestApp, address};
 
 const READS: [&str; 7] = ["load", "load_each", "range", "throttle_state", "full_until", "recent_each", "ping"];
 
@@ -61,18 +58,14 @@ async fn completing_a_restore_rebuilds_and_notifies_without_writing_during_a_sca
     let backup = back_up(&app.portal, app.now()).await;
     let store = Arc::new(MemoryStore::default());
     let report = restore_over(&*store, &backup, app.now()).await.expect("a restore");
-    let adapters = Adapters {
-        store: Arc::new(ReadOnlyDuringScans { store: store.clone(), scan_guard: Arc::default() }),
-        clock: app.clock.clone(),
-        entropy: Arc::new(SeededEntropy::new(7)),
-        blocking_pool: Arc::new(InlinePool),
-        on_email_queued: Arc::new(|| {}),
-    };
-    let methods = factors::built_in(1).methods();
-    let portal = Services::open(adapters, &masters(&[1]), Settings::default(), methods).await.expect("startup");
-    portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
+    let restored = TestApp::start(Options {
+        store,
+        decorate: |store, _| Arc::new(ReadOnlyDuringScans { store, scan_guard: Arc::default() }),
+        ..app.peer()
+    })
+    .await;
+    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
 
-    let restored = TestApp { store, clock: app.clock.clone(), portal };
     restored.portal.admin.account(&address(ADA)).await.expect("the address is indexed again");
     let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 1);

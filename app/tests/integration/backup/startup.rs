@@ -8,7 +8,7 @@ use postern_app::maintenance::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
 use postern_testing::{ManualClock, MemoryStore};
 
-use crate::harness::{ADA, ResultExt, TestApp, concurrently};
+use crate::harness::{ADA, Options, ResultExt, TestApp, concurrently, masters};
 
 /// A store that persists across restarts.
 #[derive(Clone, Default)]
@@ -18,10 +18,20 @@ struct Deployment {
 }
 
 impl Deployment {
+    fn options(&self, keys: &[u8], seed: u64) -> Options {
+        Options {
+            store: self.store.clone(),
+            clock: self.clock.clone(),
+            masters: masters(keys),
+            seed,
+            ..Options::default()
+        }
+    }
+
     /// Starts an instance with a new random seed.
     async fn start_with(&self, keys: &[u8]) -> Result<TestApp, OpenError> {
         let seed = self.store.calls() + 100;
-        TestApp::over(self.store.clone(), self.clock.clone(), keys, seed, 1).await
+        TestApp::try_start(self.options(keys, seed)).await
     }
 
     async fn record(&self, name: &str) -> Option<Vec<u8>> {
@@ -117,7 +127,7 @@ async fn corrupt_canary_or_lookup_key_fails_startup() {
 async fn concurrent_first_startups_agree_on_lookup_key() {
     for seed in 0..30 {
         let deployment = Deployment::default();
-        let app = |seed| TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1], seed, 1);
+        let app = |seed| TestApp::try_start(deployment.options(&[1], seed));
         let (first, second) = tokio::join!(app(seed), app(100 + seed));
         let first = first.expect("open");
         let second = second.expect("open");
@@ -131,11 +141,7 @@ async fn concurrent_first_startups_agree_on_lookup_key() {
 async fn concurrent_startups_with_new_master_key_both_succeed() {
     let deployment = Deployment::default();
     deployment.start_with(&[1]).await.expect("open");
-    let instances = concurrently((0..2).map(|n| {
-        let Deployment { store, clock } = deployment.clone();
-        async move { TestApp::over(store, clock, &[2, 1], 100 + n, 1).await.expect("open") }
-    }))
-    .await;
+    let instances = concurrently((0..2).map(|n| TestApp::start(deployment.options(&[2, 1], 100 + n)))).await;
     assert_eq!(instances.len(), 2);
     deployment.start_with(&[2, 1]).await.expect("open");
 }
@@ -192,14 +198,18 @@ async fn startup_fails_if_expected_store_was_wiped_or_replaced() {
     let expecting = Settings { expected_store: Some(known.clone()), ..Settings::default() };
     app.restarted(expecting.clone()).await;
 
-    let refusal = TestApp::try_start(Deployment::default().store, expecting.clone()).await.err();
+    let refusal =
+        TestApp::try_start(Options { settings: expecting.clone(), seed: 3, ..Options::default() }).await.err();
     assert!(matches!(&refusal, Some(OpenError::StoreEmptied(expected)) if *expected == known), "{refusal:?}");
 
     let other = Deployment::default();
     // The RNG seed depends on the store's call count, so this extra read yields a different store ID.
     other.record("version").await;
     other.start_with(&[1]).await.expect("open");
-    let refusal = TestApp::try_start(other.store, expecting).await.err();
+    let refusal =
+        TestApp::try_start(Options { store: other.store, settings: expecting, seed: 3, ..Options::default() })
+            .await
+            .err();
     assert!(matches!(&refusal, Some(OpenError::OtherStore { expected, .. }) if *expected == known), "{refusal:?}");
 }
 
@@ -253,7 +263,7 @@ async fn unwritable_store_fails_readiness() {
 async fn reencrypting_identity_records_keeps_other_instance_ready() {
     let deployment = Deployment::default();
     let both = deployment.start_with(&[2, 1]).await.expect("open");
-    let old = TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1, 2], 7, 1).await.expect("open");
+    let old = TestApp::try_start(deployment.options(&[1, 2], 7)).await.expect("open");
     assert_eq!(old.portal.maintenance.check_readiness().await, Ok(()));
     assert_eq!(both.portal.maintenance.check_readiness().await, Ok(()));
 }

@@ -16,7 +16,7 @@ use postern_testing::MemoryStore;
 use serde_json::Value;
 
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ResultExt as _, TestApp, after};
+use crate::harness::{ADA, Options, ResultExt as _, TestApp, after};
 
 const ZOE: &str = "zoe@alder-finch.example";
 const PEOPLE: usize = 43;
@@ -100,7 +100,7 @@ async fn register(app: &TestApp, name: &str, who: &str) -> String {
 }
 
 async fn is_refused_as_real_portal(store: &Arc<MemoryStore>) -> bool {
-    match TestApp::try_start(Arc::clone(store), Settings::default()).await {
+    match TestApp::try_start(Options { store: Arc::clone(store), seed: 3, ..Options::default() }).await {
         Ok(_) => false,
         Err(OpenError::UsedByDemo) => true,
         Err(error) => panic!("{error}"),
@@ -294,7 +294,9 @@ async fn demo_refuses_the_restored_backup_of_a_real_portal() {
     real.portal.maintenance.claim_store().await.expect("an unmarked store");
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, &back_up(&real.portal, real.now()).await, real.now()).await.expect("a restore");
-    let demo = TestApp::try_start(store, demo_settings()).await.expect("commands open the store");
+    let demo = TestApp::try_start(Options { store, settings: demo_settings(), seed: 3, ..Options::default() })
+        .await
+        .expect("commands open the store");
     assert!(matches!(demo.portal.maintenance.claim_store().await, Err(OpenError::UsedByPortal)));
 }
 

@@ -140,7 +140,7 @@ async fn both_marks_survive_a_restore() {
     let directory = set_both_marks(&original).await;
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, &back_up(&original.portal, original.now()).await, original.now()).await.expect("a restore");
-    let app = TestApp::over(store, original.clock.clone(), &[1], 5, 1).await.expect("startup");
+    let app = original.over(store).await;
     app.portal.maintenance.rebuild_if_needed().await.done();
     assert_eq!(app.portal.admin.enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
 

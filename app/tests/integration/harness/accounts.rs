@@ -100,6 +100,13 @@ pub async fn link_token_sent_to(app: &TestApp, address: &str) -> String {
 }
 
 impl TestApp {
+    /// Creates an account, signs in and discards all emails so far.
+    pub async fn account(&self, address: &str) -> Visitor {
+        let owner = self.visitor().await.sign_in(address).await;
+        self.take_emails().await;
+        owner
+    }
+
     /// Runs the mail worker, which adds surplus notifications to a digest, and advances to the end of its period.
     pub async fn deliver_and_wait_for_digest(&self) {
         self.emails().await;

@@ -2,23 +2,17 @@
 
 use std::fmt::Debug;
 
-use postern_app::admin::AdminRefusal;
 use postern_core::engine::{InternalError, Result, UseCaseError};
-use postern_core::model::Refusal;
 
-pub trait ResultExt<T, R = Refusal> {
+pub trait ResultExt<T, R> {
     fn done(self) -> T;
     fn refusal(self) -> R;
+    /// Panics only on an internal error.
+    fn or_refusal(self) -> Result<T, R>;
     fn internal_error(self) -> InternalError;
 }
 
-/// The refusals that [`ResultExt`] unwraps. The other products have traits of their own.
-pub trait Unwrapped: Debug {}
-
-impl Unwrapped for Refusal {}
-impl Unwrapped for AdminRefusal {}
-
-impl<T, R: Unwrapped> ResultExt<T, R> for Result<T, UseCaseError<R>> {
+impl<T, R: Debug> ResultExt<T, R> for Result<T, UseCaseError<R>> {
     #[track_caller]
     fn done(self) -> T {
         match self {
@@ -29,10 +23,15 @@ impl<T, R: Unwrapped> ResultExt<T, R> for Result<T, UseCaseError<R>> {
 
     #[track_caller]
     fn refusal(self) -> R {
+        self.or_refusal().err().expect("a refusal")
+    }
+
+    #[track_caller]
+    fn or_refusal(self) -> Result<T, R> {
         match self {
-            Err(UseCaseError::Refused(refusal)) => refusal,
+            Ok(done) => Ok(done),
+            Err(UseCaseError::Refused(refusal)) => Err(refusal),
             Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
-            Ok(_) => panic!("expected a refusal, got success"),
         }
     }
 

@@ -1,6 +1,7 @@
 //! A simulated browser.
 
 use std::net::IpAddr;
+use std::time::Duration;
 
 use postern_app::email::CodeForm;
 use postern_app::factors::email::SendReceipt;
@@ -11,7 +12,8 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{
-    Browser, Code, Email, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session, SessionContext,
+    Browser, Code, Email, EmailAddress, FactorId, FactorKind, Hint, Network, NextAttempt, Refusal, Session,
+    SessionContext,
 };
 
 use super::{Phone, ResultExt, TestApp, Token};
@@ -25,8 +27,37 @@ pub struct Visitor {
     pub context: SessionContext,
 }
 
+pub fn address(text: &str) -> EmailAddress {
+    text.parse().expect("an address")
+}
+
+/// Returns the network of `192.0.2.host`.
+pub fn network(host: u8) -> Network {
+    IpAddr::from([192, 0, 2, host]).into()
+}
+
 pub fn code(digits: &str) -> Code {
     digits.parse().expect("a code")
+}
+
+impl TestApp {
+    /// Starts a session from a new IP address.
+    pub async fn visitor(&self) -> Visitor {
+        self.visitor_from(self.new_ip_address()).await
+    }
+
+    pub async fn visitor_from(&self, address: IpAddr) -> Visitor {
+        let network = address.into();
+        let session = self.portal.users.begin_session(network).await.expect("a session");
+        Visitor::new(self.clone(), session, network)
+    }
+
+    /// Starts a 30-day session, since the total backoff for 50 wrong codes exceeds the default session lifetime.
+    pub async fn long_lived_visitor(&self) -> Visitor {
+        let mut visitor = self.visitor().await;
+        visitor.context.session.expires_at = self.now() + Duration::from_hours(30 * 24);
+        visitor
+    }
 }
 
 impl Visitor {
@@ -124,7 +155,7 @@ impl Visitor {
     pub async fn enrol_totp(&self) -> Phone {
         let phone = self.start_totp().await;
         assert!(self.submit_totp(&phone.code(self.app.now())).await.done().confirmed_now);
-        self.app.advance(std::time::Duration::from_secs(phone.setting.period));
+        self.app.advance(Duration::from_secs(phone.setting.period));
         phone
     }
 

@@ -93,7 +93,7 @@ async fn delete(app: &TestApp, key: &Key) {
 async fn restored(app: &TestApp, backup: &Snapshot) -> TestApp {
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, backup, app.now()).await.expect("a restore");
-    TestApp::over(store, app.clock.clone(), &[1], 5, 1).await.expect("startup")
+    app.over(store).await
 }
 
 /// Returns settings under which the log holds about 500 events of [`new_events`].

@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use postern_app::clients::ClientRefusal;
 
-use crate::mfa_api::setup::{ADA, ApiClient, ResultExt, TestApp, network};
+use crate::harness::{ResultExt, TestApp, network};
+use crate::mfa_api::setup::{ADA, ApiClient};
 
 #[tokio::test]
 async fn all_invalid_credentials_return_same_error() {
@@ -26,7 +27,7 @@ async fn all_invalid_credentials_return_same_error() {
     .into_iter()
     .enumerate()
     {
-        let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
+        let refusal = app.portal.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
         assert_eq!(refusal, ClientRefusal::InvalidCredentials, "case {index}");
     }
     client.authenticate().await.map(drop).done();
@@ -35,10 +36,10 @@ async fn all_invalid_credentials_return_same_error() {
 #[tokio::test]
 async fn disabled_client_is_rejected_like_unknown_client() {
     let service = ApiClient::start().await;
-    service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+    service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
     assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::InvalidCredentials);
     assert_eq!(
-        service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
+        service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
         ClientRefusal::InvalidCredentials
     );
 }
@@ -46,7 +47,7 @@ async fn disabled_client_is_rejected_like_unknown_client() {
 #[tokio::test]
 async fn only_wrong_secrets_are_throttled_per_key_and_network() {
     let service = ApiClient::start().await;
-    let clients = &service.app.clients;
+    let clients = &service.app.portal.clients;
     let wrong = data_encoding::BASE64.encode(&[9; 32]);
     for _ in 0..20 {
         assert_eq!(
@@ -73,7 +74,7 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
     let mut throttled = 0;
     for number in 0..1_000 {
         let key = format!("{number:040x}");
-        let refusal = app.clients.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
+        let refusal = app.portal.clients.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
         throttled += usize::from(matches!(refusal, ClientRefusal::TooManyRefusals { .. }));
     }
     assert_eq!(throttled, 800);
@@ -84,7 +85,7 @@ async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
 async fn last_used_time_updates_at_most_once_per_minute() {
     let service = ApiClient::start().await;
     let last_used = || async {
-        let owned = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = service.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.done();
         owned[0].client.last_used_at
     };
     assert_eq!(last_used().await, None);

@@ -6,11 +6,12 @@ use postern_core::port::Key;
 use postern_core::seal::Sealer;
 use postern_testing::Authenticator;
 
-use crate::mfa_api::setup::{ApiClient, ResultExt, SHOP, TestApp, master};
+use crate::harness::{ResultExt, TestApp, masters};
+use crate::mfa_api::setup::{ApiClient, SHOP};
 
 /// Returns each record's store key, raw value and, if the master key decrypts it, plaintext.
 fn dump(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
-    let sealer = Sealer::new(&[master()]).expect("a key");
+    let sealer = Sealer::new(&masters(&[1])).expect("a key");
     let read = |(key, value): (Key, Vec<u8>)| {
         let decrypted = sealer.open(&key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
         let names = [key.slot().as_bytes().to_vec(), key.name().as_bytes().to_vec()];

@@ -6,7 +6,8 @@ use postern_core::model::{Refusal, SubjectId};
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::json;
 
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp};
+use crate::harness::{ResultExt, TestApp};
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal};
 
 /// An API client with one TOTP, one WebAuthn and one U2F user, plus its exported data.
 struct ExportedClient {
@@ -27,9 +28,9 @@ impl ExportedClient {
         let key_user = service.register(SHOP, None, &mut key).await.done();
         let token_user = service.u2f_user(&mut token).await;
         service.start_totp().await;
-        let mut export = service.app.clients.begin_export(service.pair()).await.done();
+        let mut export = service.app.portal.clients.begin_export(service.pair()).await.done();
         let mut users = Vec::new();
-        while let Some(page) = service.app.clients.next_page(&mut export).await.done() {
+        while let Some(page) = service.app.portal.clients.next_page(&mut export).await.done() {
             users.extend(page);
         }
         assert_eq!(users.len(), 3, "the unconfirmed enrolment is left out");
@@ -38,7 +39,8 @@ impl ExportedClient {
     }
 
     async fn import_into(&self, app: &TestApp, is_dry_run: bool) -> Result<ImportSummary> {
-        app.clients
+        app.portal
+            .clients
             .import(self.service.pair(), Some(&self.client), self.users.clone(), is_dry_run, &Actor::ANONYMOUS)
             .await
     }
@@ -118,11 +120,11 @@ async fn client_import_requires_matching_api_secret() {
     let app = TestApp::open().await;
     // Both portals use the same seed, so the first client here gets the exported client's credentials.
     app.service(ADA).await;
-    app.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
+    app.portal.clients.delete_for_operator(&exported.service.key, &Actor::ANONYMOUS).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
         let pair = postern_app::clients::ApiCredentials { key, secret };
-        app.clients.import(pair, client, exported.users.clone(), false, &Actor::ANONYMOUS).await
+        app.portal.clients.import(pair, client, exported.users.clone(), false, &Actor::ANONYMOUS).await
     };
     let ApiClient { key, secret, .. } = &exported.service;
     assert_eq!(import(key, &other.secret, Some(&exported.client)).await.refusal(), ClientRefusal::InvalidCredentials);
@@ -169,7 +171,8 @@ async fn invalid_entries_are_skipped_with_reason() {
         json!({ "totp": { "uuid": third_id, "secret": "JBSWY3DPEHPK3PXP", "digits": 7 } }),
     ];
     let users = users.map(|user| serde_json::from_value(user).expect("a user")).to_vec();
-    let imported = service.app.clients.import(service.pair(), None, users, false, &Actor::ANONYMOUS).await.done();
+    let imported =
+        service.app.portal.clients.import(service.pair(), None, users, false, &Actor::ANONYMOUS).await.done();
     assert_eq!((imported.totp, imported.webauthn, imported.existing), (0, 1, 0));
     let reasons: Vec<_> = imported.left_out.iter().map(|left| format!("{} {}", left.uuid, left.why)).collect();
     let expected = [

@@ -1,13 +1,13 @@
 //! What happens to API keys when their owner's account is reported, disabled or deleted.
 
 use postern_app::audit::Actor;
-use postern_app::clients::{ApiCredentials, ClientRefusal, PortableClient, Result, UseCaseError};
+use postern_app::clients::{ApiCredentials, ClientRefusal, PortableClient, Result};
 use postern_core::factor::totp::KIND as TOTP;
-use postern_core::model::{ApiKey, ClientOptions, EmailAddress, Network, Refusal};
+use postern_core::model::{ApiKey, ClientOptions, Network, Refusal};
 
 use crate::account::reports::report_latest;
 use crate::harness::accounts::{BOB, MINUTE, STEP_UP_WINDOW, email_account, ticket, totp, with_totp};
-use crate::harness::{ADA, ResultExt, TestApp, Visitor};
+use crate::harness::{ADA, ResultExt, TestApp, Visitor, address};
 
 struct Service<'a> {
     app: &'a TestApp,
@@ -35,19 +35,6 @@ impl<'a> Service<'a> {
 
     async fn resume(&self) -> Result<()> {
         self.app.portal.clients.resume_for_operator(&self.key, &Actor::ANONYMOUS).await
-    }
-}
-
-fn address(text: &str) -> EmailAddress {
-    text.parse().expect("an address")
-}
-
-#[track_caller]
-fn refusal<T>(result: Result<T>) -> ClientRefusal {
-    match result {
-        Err(UseCaseError::Refused(refusal)) => refusal,
-        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
-        Ok(_) => panic!("not refused"),
     }
 }
 
@@ -84,7 +71,7 @@ async fn report_suspends_only_newer_keys_until_the_owner_keeps_them() {
     app.advance(MINUTE);
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(STEP_UP_WINDOW + MINUTE);
-    assert_eq!(refusal(newer.keep(&ada).await), ClientRefusal::Shared(Refusal::StepUp { with: vec![TOTP] }));
+    assert_eq!(newer.keep(&ada).await.refusal(), ClientRefusal::Shared(Refusal::StepUp { with: vec![TOTP] }));
     assert!(!newer.works().await);
     app.portal.sign_in.step_up(&ada.context, &totp(&phone.code(app.now()))).await.done();
     newer.keep(&ada).await.expect("the key is kept");
@@ -104,7 +91,7 @@ async fn report_suspends_a_key_of_an_address_that_the_intruder_has_moved_to_anot
     app.advance(MINUTE);
     let intruder = app.visitor().await.sign_in(BOB).await;
     app.portal.reports.report(&app.visitor().await.context, &link).await.done();
-    assert_eq!(refusal(service.keep(&intruder).await), ClientRefusal::UnknownApiKey);
+    assert_eq!(service.keep(&intruder).await.refusal(), ClientRefusal::UnknownApiKey);
     assert!(!service.works().await);
 }
 
@@ -116,12 +103,12 @@ async fn key_requested_before_a_report_or_a_deletion_cannot_be_activated() {
     let link = ticket(&app).await;
     let before_report = request_key(&app).await;
     app.portal.reports.report(&app.visitor().await.context, &link).await.done();
-    assert_eq!(refusal(clients.activate(Network::LOCAL, ADA, &before_report).await), ClientRefusal::UnknownApiKey);
+    assert_eq!(clients.activate(Network::LOCAL, ADA, &before_report).await.refusal(), ClientRefusal::UnknownApiKey);
     clients.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
 
     let before_deletion = request_key(&app).await;
     app.portal.admin.delete_account(&ADA).await.done();
-    assert_eq!(refusal(clients.activate(Network::LOCAL, ADA, &before_deletion).await), ClientRefusal::UnknownApiKey);
+    assert_eq!(clients.activate(Network::LOCAL, ADA, &before_deletion).await.refusal(), ClientRefusal::UnknownApiKey);
 }
 
 #[tokio::test]
@@ -138,10 +125,10 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
         PortableClient { key: key.clone(), email: address(ADA), verifier: None, options: ClientOptions::default() };
     let credentials = ApiCredentials { key: key.as_str(), secret: &service.secret };
     let refusals = [
-        refusal(clients.activate(Network::LOCAL, ADA, &requested).await),
-        refusal(clients.create_for_operator(&address(ADA), &Actor::ANONYMOUS).await),
-        refusal(clients.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await),
-        refusal(service.resume().await),
+        clients.activate(Network::LOCAL, ADA, &requested).await.refusal(),
+        clients.create_for_operator(&address(ADA), &Actor::ANONYMOUS).await.refusal(),
+        clients.import(credentials, Some(&portable), Vec::new(), false, &Actor::ANONYMOUS).await.refusal(),
+        service.resume().await.refusal(),
     ];
     assert!(refusals.iter().all(|it| *it == ClientRefusal::Shared(Refusal::AccountDisabled)), "{refusals:?}");
     assert!(!service.works().await);
@@ -157,7 +144,7 @@ async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
 
     app.advance(MINUTE);
     let successor = email_account(&app).await;
-    assert_eq!(refusal(service.keep(&successor).await), ClientRefusal::UnknownApiKey);
+    assert_eq!(service.keep(&successor).await.refusal(), ClientRefusal::UnknownApiKey);
     disable_and_enable(&app).await;
     assert_eq!([before_account.works().await, service.works().await], [false, false]);
     service.resume().await.expect("the key is resumed");

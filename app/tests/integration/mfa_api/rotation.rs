@@ -6,7 +6,8 @@ use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_testing::Authenticator;
 
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
+use crate::harness::{ResultExt, TestApp, network};
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal};
 
 /// Returns the IDs of the encryption keys used by user and credential records.
 pub fn key_ids(app: &TestApp) -> BTreeSet<Vec<u8>> {
@@ -88,7 +89,7 @@ async fn retried_rotation_does_not_restore_deleted_user() {
                 deleted.push(phone.id);
             }
         }
-        if old.app.clients.authenticate(network(1), &old.key, &old.secret).await.is_err() {
+        if old.app.portal.clients.authenticate(network(1), &old.key, &old.secret).await.is_err() {
             old.rotate_to(&new).await.done();
         }
         for id in deleted {

@@ -10,7 +10,8 @@ use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_testing::SeededEntropy;
 
-use crate::mfa_api::setup::{ADA, ApiClient, Phone, ResultExt, TestApp, network};
+use crate::harness::{ResultExt, TestApp, network};
+use crate::mfa_api::setup::{ADA, ApiClient, Phone};
 
 const STEP: Duration = Duration::from_secs(30);
 const STEPS: usize = 24;
@@ -38,7 +39,7 @@ fn is_complete(outcome: &Result<Rotation>) -> bool {
 
 impl Model {
     async fn begin(seed: u64) -> Self {
-        let app = TestApp::interleaved(seed).await;
+        let app = TestApp::with_seed(seed).await;
         let api_clients = vec![app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
         let mut users = Vec::new();
         for _ in 0..USERS {
@@ -54,7 +55,7 @@ impl Model {
     }
 
     async fn state(&self, pair: usize) -> String {
-        let list = self.app.clients.list().await.done();
+        let list = self.app.portal.clients.list().await.done();
         list.into_iter().find(|line| line.key == self.api_clients[pair].key).expect("a client").state
     }
 
@@ -122,7 +123,12 @@ impl Model {
         if self.disabled.is_none() && self.below(6) == 0 {
             let pair = self.below(self.api_clients.len());
             if pair != self.owner || self.state(pair).await == "rotating" {
-                self.app.clients.disable_for_operator(&self.api_clients[pair].key, &Actor::ANONYMOUS).await.done();
+                self.app
+                    .portal
+                    .clients
+                    .disable_for_operator(&self.api_clients[pair].key, &Actor::ANONYMOUS)
+                    .await
+                    .done();
                 self.disabled = Some(pair);
             }
         }
@@ -182,7 +188,7 @@ impl Model {
 }
 
 async fn try_verify(pair: &ApiClient, id: &SubjectId, code: &str) -> Result<()> {
-    let clients = &pair.app.clients;
+    let clients = &pair.app.portal.clients;
     // Uses a separate IP address, so that failed authentications do not throttle the rotations.
     let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {

@@ -1,13 +1,15 @@
 //! API key rotations that are interrupted, run concurrently, or have their target client disabled.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use postern_app::audit::Actor;
 use postern_app::clients::{ClientRefusal, Result, Rotation, UseCaseError};
 use postern_core::model::{NextAttempt, Refusal};
 
+use crate::harness::{Interleaved, Options, ResultExt, TestApp, network};
 use crate::mfa_api::rotation::{assert_users_work, fixture, key_ids};
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, SHOP, TestApp, network};
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SHOP, SharedRefusal};
 
 /// Runs a rotation with a store that fails after `calls` calls. Returns whether it completed.
 async fn interrupt_rotation(old: &ApiClient, new: &ApiClient, calls: u64) -> bool {
@@ -27,12 +29,12 @@ async fn is_authorized(service: &ApiClient) -> bool {
 
 /// Returns whether the client's state is `rotated`, even if the call failed afterwards.
 async fn is_rotated(service: &ApiClient) -> bool {
-    let list = service.app.clients.list().await.done();
+    let list = service.app.portal.clients.list().await.done();
     list.iter().any(|line| line.key == service.key && line.state == "rotated")
 }
 
 async fn disable(service: &ApiClient) {
-    service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
+    service.app.portal.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
 }
 
 #[tokio::test]
@@ -103,7 +105,7 @@ async fn target_of_unfinished_rotation_cannot_join_another_rotation() {
 async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user() {
     let mut outcomes = BTreeSet::new();
     for seed in 0..60 {
-        let app = TestApp::interleaved(seed).await;
+        let app = TestApp::with_seed(seed).await;
         let one = app.service(ADA).await;
         let other = app.service(ADA).await;
         let phones = [one.totp_user().await, other.totp_user().await];
@@ -127,7 +129,8 @@ async fn concurrent_opposite_rotations_have_at_most_one_winner_and_lose_no_user(
 
 #[tokio::test]
 async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
-    let app = TestApp::in_lockstep().await;
+    let options = Options { decorate: |store, _| Arc::new(Interleaved::in_lockstep(store)), ..Options::default() };
+    let app = TestApp::start(options).await;
     let one = app.service(ADA).await;
     let other = app.service(ADA).await;
     let (forward, reverse) = tokio::join!(one.rotate_to(&other), other.rotate_to(&one));
@@ -142,7 +145,7 @@ async fn opposite_rotations_in_lockstep_have_one_winner_and_one_refusal() {
 #[tokio::test]
 async fn concurrent_chained_rotations_lose_no_user() {
     for seed in 0..60 {
-        let app = TestApp::interleaved(seed).await;
+        let app = TestApp::with_seed(seed).await;
         let [first, second, third] = [app.service(ADA).await, app.service(ADA).await, app.service(ADA).await];
         let phones = [first.totp_user().await, first.totp_user().await, second.totp_user().await];
         app.advance(MINUTE);
@@ -221,9 +224,9 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
     let (old, new, phones, (id, mut key)) = fixture().await;
     let third = old.app.service(ADA).await;
     interrupt_rotation(&old, &new, 8).await;
-    let list = old.app.clients.list().await.done();
+    let list = old.app.portal.clients.list().await.done();
     assert!(list.iter().any(|line| line.key == old.key && line.state == "rotating"));
-    old.app.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
+    old.app.portal.clients.disable_for_operator(&old.key, &Actor::ANONYMOUS).await.done();
     new.app.advance(MINUTE);
     new.verify(&phones[0].id, &phones[0].code(new.app.now())).await.done();
     assert_eq!(old.rotate_to(&third).await.refusal(), ClientRefusal::InvalidCredentials);
@@ -237,7 +240,7 @@ async fn disabled_source_can_finish_but_not_redirect_rotation() {
 async fn target_of_unfinished_rotation_cannot_be_deleted_before_source() {
     let (old, new, _, _) = fixture().await;
     interrupt_rotation(&old, &new, 8).await;
-    let clients = &old.app.clients;
+    let clients = &old.app.portal.clients;
     assert_eq!(
         clients.delete_for_operator(&new.key, &Actor::ANONYMOUS).await.refusal(),
         ClientRefusal::RotationUnfinished
@@ -290,7 +293,7 @@ async fn rotation_preserves_failed_attempt_count() {
 #[tokio::test]
 async fn enrolment_acknowledged_during_rotation_is_not_lost() {
     for seed in 0..60 {
-        let app = TestApp::interleaved(seed).await;
+        let app = TestApp::with_seed(seed).await;
         let old = app.service(ADA).await;
         let new = app.service(ADA).await;
         old.totp_user().await;

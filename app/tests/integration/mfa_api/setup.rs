@@ -1,36 +1,23 @@
 //! Fixtures for the client API.
 
-use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::backend::{Adapters, Settings};
 use postern_app::clients::{
-    ApiCredentials, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Preference, Result, Rotation,
-    TotpEnrolment, UseCaseError,
+    ApiCredentials, Caller, CeremonyParams, ClientRefusal, CredentialId, Preference, Result, Rotation, TotpEnrolment,
 };
-use postern_app::{Services, factors};
 use postern_core::factor::security_key::{AuthenticationResponse, RegistrationResponse, RelyingParty};
 use postern_core::factor::totp::Setting;
-use postern_core::model::{KeyResponseError, Network, Refusal, Secret, SubjectId, Timestamp};
-use postern_core::port::{Lane, Store};
-use postern_core::seal::MasterBytes;
-use postern_testing::{Authenticator, InlinePool, ManualClock, MemoryStore, SeededEntropy};
+use postern_core::model::{KeyResponseError, Refusal, Secret, SubjectId, Timestamp};
+use postern_core::port::Store;
+use postern_testing::Authenticator;
 use serde_json::Value;
 
-use crate::harness::Interleaved;
+use crate::harness::{ResultExt, TestApp, network};
 
 pub const ADA: &str = "ada@example.org";
 pub const SHOP: &str = "https://shop.example";
 pub const BANK: &str = "https://login.bank.example";
 pub const MINUTE: Duration = Duration::from_mins(1);
-
-#[derive(Clone)]
-pub struct TestApp {
-    pub clients: Clients,
-    pub portal: Arc<Services>,
-    pub clock: Arc<ManualClock>,
-    pub store: Arc<MemoryStore>,
-}
 
 /// An API client with its credentials.
 #[derive(Clone)]
@@ -40,82 +27,20 @@ pub struct ApiClient {
     pub secret: String,
 }
 
-pub fn master() -> MasterBytes {
-    Secret::new([1; 32])
-}
-
-pub fn network(last: u8) -> Network {
-    std::net::IpAddr::from([192, 0, 2, last]).into()
-}
-
 impl TestApp {
-    pub async fn open() -> Self {
-        Self::with(Settings::default()).await
-    }
-
-    pub async fn with(settings: Settings) -> Self {
-        let store = Arc::new(MemoryStore::default());
-        Self::over(store.clone(), store, settings).await
-    }
-
-    /// Starts an application whose store yields to other tasks before each call.
-    pub async fn interleaved(seed: u64) -> Self {
-        let store = Arc::new(MemoryStore::default());
-        Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store, Settings::default()).await
-    }
-
-    /// Opens an app whose concurrent requests take strict turns at the store.
-    pub async fn in_lockstep() -> Self {
-        let store = Arc::new(MemoryStore::default());
-        Self::over(Arc::new(Interleaved::in_lockstep(store.clone())), store, Settings::default()).await
-    }
-
-    async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>, settings: Settings) -> Self {
-        let clock = Arc::new(ManualClock::default());
-        let adapters = Adapters {
-            store: adapter,
-            clock: clock.clone(),
-            entropy: Arc::new(SeededEntropy::new(1)),
-            blocking_pool: Arc::new(InlinePool),
-            on_email_queued: Arc::new(|| {}),
-        };
-        let portal =
-            Services::open(adapters, &[master()], settings, factors::built_in(1).methods()).await.expect("startup");
-        let portal = Arc::new(portal);
-        Self { clients: portal.clients.clone(), portal, clock, store }
-    }
-
-    pub fn now(&self) -> Timestamp {
-        self.portal.backend.now()
-    }
-
-    pub fn advance(&self, duration: Duration) {
-        self.clock.set(self.now() + duration);
-    }
-
-    /// Drains the urgent email queue and returns the last email's body.
-    pub async fn email(&self) -> String {
-        let mut text = None;
-        while let Some(job) = self.store.lease(Lane::Urgent, self.now() + MINUTE, self.now()).await.expect("a store") {
-            let email = self.portal.emails.open_job(&job).await.expect("an email").expect("a non-empty email");
-            text = Some(email.text.expose().clone());
-            self.store.finish(job.id).await.expect("a store");
-        }
-        text.expect("an email")
-    }
-
     /// Requests an API key and extracts it from the email.
     pub async fn emailed_api_key(&self, address: &str) -> String {
-        self.clients.request_key(network(1), address, None).await.done();
+        self.portal.clients.request_key(network(1), address, None).await.done();
         self.advance(MINUTE);
-        let email = self.email().await;
-        let key = email.lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
+        let email = self.take_emails().await.pop().expect("an email").text;
+        let key =
+            email.expose().lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
         key.expect("a key on a line of its own").to_owned()
     }
 
     pub async fn service(&self, address: &str) -> ApiClient {
         let key = self.emailed_api_key(address).await;
-        let secret = self.clients.activate(network(1), address, &key).await.done().to_text().expose().clone();
+        let secret = self.portal.clients.activate(network(1), address, &key).await.done().to_text().expose().clone();
         ApiClient { app: self.clone(), key, secret }
     }
 }
@@ -130,7 +55,7 @@ impl ApiClient {
     }
 
     pub async fn authenticate(&self) -> Result<Caller> {
-        self.app.clients.authenticate(network(1), &self.key, &self.secret).await
+        self.app.portal.clients.authenticate(network(1), &self.key, &self.secret).await
     }
 
     pub async fn caller(&self) -> Caller {
@@ -185,12 +110,12 @@ impl ApiClient {
     }
 
     pub async fn rotate_to(&self, new: &Self) -> Result<Rotation> {
-        self.app.clients.rotate(network(1), self.pair(), new.pair()).await
+        self.app.portal.clients.rotate(network(1), self.pair(), new.pair()).await
     }
 
     /// Returns the client's counts of TOTP users, security key users and failures.
     pub async fn usage(&self) -> (u64, u64, u64) {
-        let owned = self.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = self.app.portal.clients.list_owned(&ADA.parse().expect("an address")).await.done();
         let owned = owned.into_iter().find(|owned| owned.client.key.to_string() == self.key).expect("this client");
         (owned.usage.totp, owned.usage.keys, owned.usage.failures)
     }
@@ -250,32 +175,14 @@ fn secs_of(at: Timestamp) -> i64 {
     i64::try_from(at.unix_secs()).expect("a time")
 }
 
-/// Extension methods that unwrap a use case's result or panic.
-pub trait ResultExt<T> {
-    fn done(self) -> T;
-    fn refusal(self) -> ClientRefusal;
+/// Unwraps the refusals that the MFA API shares with the portal.
+pub trait SharedRefusal {
     /// Unwraps a `ClientRefusal::Shared` error, and panics on anything else.
     fn shared_refusal(self) -> Refusal;
     fn key_error(self) -> KeyResponseError;
 }
 
-impl<T, E: Into<UseCaseError>> ResultExt<T> for Result<T, E> {
-    fn done(self) -> T {
-        match self.map_err(Into::into) {
-            Ok(done) => done,
-            Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
-            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
-        }
-    }
-
-    fn refusal(self) -> ClientRefusal {
-        match self.map_err(Into::into) {
-            Err(UseCaseError::Refused(refusal)) => refusal,
-            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
-            Ok(_) => panic!("not refused"),
-        }
-    }
-
+impl<T> SharedRefusal for Result<T> {
     fn shared_refusal(self) -> Refusal {
         match self.refusal() {
             ClientRefusal::Shared(refusal) => refusal,

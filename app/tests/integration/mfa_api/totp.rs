@@ -7,7 +7,8 @@ use postern_app::clients::UseCaseError;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextAttempt, Refusal, SubjectId};
 
-use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, ResultExt, TestApp};
+use crate::harness::{ResultExt, TestApp};
+use crate::mfa_api::setup::{ADA, ApiClient, MINUTE, Phone, SharedRefusal};
 
 const STEP: Duration = Duration::from_secs(30);
 
@@ -175,7 +176,7 @@ async fn client_can_unblock_only_its_own_users() {
 
 #[tokio::test]
 async fn throttled_verification_costs_at_most_three_store_calls() {
-    let app = TestApp::interleaved(7).await;
+    let app = TestApp::with_seed(7).await;
     let service = app.service(ADA).await;
     let phone = service.totp_user().await;
     app.advance(STEP);
@@ -197,7 +198,7 @@ async fn throttled_verification_costs_at_most_three_store_calls() {
 
 #[tokio::test]
 async fn concurrent_failures_are_each_counted_with_one_store_call() {
-    let app = TestApp::interleaved(7).await;
+    let app = TestApp::with_seed(7).await;
     let service = app.service(ADA).await;
     let mut phones = Vec::new();
     for _ in 0..40 {

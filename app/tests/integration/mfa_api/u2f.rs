@@ -6,7 +6,8 @@ use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_testing::{Authenticator, U2fToken};
 use serde_json::{Value, json};
 
-use crate::mfa_api::setup::{ADA, ApiClient, ResultExt, SHOP};
+use crate::harness::ResultExt;
+use crate::mfa_api::setup::{ADA, ApiClient, SHOP, SharedRefusal};
 
 const APP: &str = "https://shop.example/app-id.json";
 

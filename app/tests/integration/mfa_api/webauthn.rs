@@ -6,7 +6,8 @@ use postern_core::model::{KeyResponseError, Refusal, SubjectId};
 use postern_testing::Authenticator;
 use tokio::task::yield_now;
 
-use crate::mfa_api::setup::{ADA, ApiClient, BANK, MINUTE, ResultExt, SHOP, TestApp, user};
+use crate::harness::{ResultExt, TestApp};
+use crate::mfa_api::setup::{ADA, ApiClient, BANK, MINUTE, SHOP, SharedRefusal, user};
 
 #[tokio::test]
 async fn key_works_only_for_its_own_relying_party() {
@@ -88,7 +89,7 @@ async fn removing_last_key_deletes_user_and_frees_credential() {
 async fn newly_registered_key_survives_concurrent_removal_of_last_key() {
     let mut registered_count = 0;
     for seed in 0..60 {
-        let app = TestApp::interleaved(seed).await;
+        let app = TestApp::with_seed(seed).await;
         let service = app.service(ADA).await;
         let mut last = Authenticator::new(1);
         let mut new = Authenticator::new(2);

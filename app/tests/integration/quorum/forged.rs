@@ -1,9 +1,12 @@
 //! Forged shares. A custodian knows the group's metadata and can forge well-formed shares.
 
+use std::sync::Arc;
+use std::time::Duration;
+
 use postern_app::quorum::{QuorumRefusal, SessionId, Share, ShareStatus, SubmittedShare};
 use postern_core::model::Secret;
 
-use crate::quorum::{TestApp, network, or_refusal};
+use crate::harness::{CountingPool, Options, ResultExt, TestApp, network};
 
 /// Returns a share with the same index, different bytes and a valid checksum.
 fn forged(share: &str, offset: u8) -> String {
@@ -15,7 +18,7 @@ fn forged(share: &str, offset: u8) -> String {
 }
 
 async fn submit_from(app: &TestApp, id: &SessionId, host: u8, share: &str) -> Result<ShareStatus, QuorumRefusal> {
-    or_refusal(app.quorum.submit_share(id, network(host), SubmittedShare::Plain(share)).await)
+    app.quorum.submit_share(id, network(host), SubmittedShare::Plain(share)).await.or_refusal()
 }
 
 #[tokio::test]
@@ -34,7 +37,7 @@ async fn forged_shares_at_every_index_do_not_block_genuine_shares() {
         assert_eq!(submit_from(&app, &session.id, host, share).await, Ok(ShareStatus::Counted));
     }
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
-    let progress = or_refusal(app.quorum.progress(&session.id).await).expect("progress");
+    let progress = app.quorum.progress(&session.id).await.or_refusal().expect("progress");
     assert!(progress.dropped.contains(&QuorumRefusal::ForgedShare(2)), "{:?}", progress.dropped);
     assert!(progress.dropped.contains(&QuorumRefusal::ForgedShare(4)), "{:?}", progress.dropped);
     assert_eq!(progress.provided, 3, "forged ones do not count any more");
@@ -84,18 +87,19 @@ async fn known_forged_share_is_rejected_on_resubmission() {
 
 #[tokio::test]
 async fn secret_reconstruction_is_not_retried_without_new_shares() {
-    let app = TestApp::open().await;
+    let pool = Arc::new(CountingPool::default());
+    let app = TestApp::start(Options { blocking_pool: pool.clone(), ..Options::default() }).await;
     let shares = app.deal_shares(3, 5).await;
     let session = app.begin(&shares[0]).await;
     for share in &shares[1..] {
         submit_from(&app, &session.id, 66, &forged(share, 1)).await.expect("share accepted");
     }
     assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
-    let job_count = app.job_count();
+    let job_count = pool.slots_reserved();
     for _ in 0..5 {
         assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
     }
-    assert_eq!(app.job_count(), job_count, "no work without a new share");
+    assert_eq!(pool.slots_reserved(), job_count, "no work without a new share");
     for (host, share) in (10..).zip(&shares[1..3]) {
         submit_from(&app, &session.id, host, share).await.expect("share accepted");
     }
@@ -119,21 +123,22 @@ async fn session_started_with_forged_share_gives_no_code() {
 
 #[tokio::test]
 async fn code_rate_limit_ignores_requests_with_wrong_private_key() {
-    let app = TestApp::open().await;
+    let pool = Arc::new(CountingPool::default());
+    let app = TestApp::start(Options { blocking_pool: pool.clone(), ..Options::default() }).await;
     let shares = app.deal_shares(2, 2).await;
     let session = app.begin(&shares[0]).await;
     submit_from(&app, &session.id, 10, &shares[1]).await.expect("share accepted");
     for _ in 0..30 {
-        or_refusal(app.quorum.code(&session.id, network(1), "guess").await).expect_err("a wrong key");
+        app.quorum.code(&session.id, network(1), "guess").await.or_refusal().expect_err("a wrong key");
     }
     for number in 0..120 {
-        let code = or_refusal(app.quorum.code(&session.id, network(number), session.private_key.expose()).await);
+        let code = app.quorum.code(&session.id, network(number), session.private_key.expose()).await.or_refusal();
         assert!(code.is_ok(), "code {number}: {:?}", code.err());
     }
-    let job_count = app.job_count();
+    let job_count = pool.slots_reserved();
     assert!(matches!(app.code(&session).await, Err(QuorumRefusal::TooManyRequests { .. })));
-    assert_eq!(app.job_count(), job_count, "before any work is done");
-    app.advance(600);
+    assert_eq!(pool.slots_reserved(), job_count, "before any work is done");
+    app.advance(Duration::from_mins(10));
     assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 

@@ -1,5 +1,7 @@
 //! Resharing: splitting a group's secret again for new custodians.
 
+use std::time::Duration;
+
 use age::x25519::Identity;
 use postern_app::quorum::{
     Deal, NewSession, QuorumRefusal, RedealRequest, SessionRequest, Share, ShareStatus, SubmittedShare, UseCaseError,
@@ -7,7 +9,8 @@ use postern_app::quorum::{
 use postern_core::model::Secret;
 use postern_core::port::Entropy;
 
-use super::{HOUR, SECRET, TestApp, network, or_refusal};
+use super::setup::{HOUR, SECRET};
+use crate::harness::{ResultExt, TestApp, network};
 
 struct Custodians(Vec<Identity>);
 
@@ -32,16 +35,16 @@ impl TestApp {
         let session = SessionRequest { share, ttl_secs: HOUR, reason: "Ada leaves", threshold_and_size: (None, None) };
         let names = vec!["Dora".to_owned()];
         let request = RedealRequest { session, threshold: 2, names, recipients: custodians.keys() };
-        or_refusal(self.quorum.begin_redeal(network(1), request).await)
+        self.quorum.begin_redeal(network(1), request).await.or_refusal()
     }
 
     async fn approve(&self, redeal: &NewSession, share: &str) -> Result<ShareStatus, QuorumRefusal> {
         let share = SubmittedShare::Plain(share);
-        or_refusal(self.quorum.submit_share_after_viewing(&redeal.id, network(1), share).await)
+        self.quorum.submit_share_after_viewing(&redeal.id, network(1), share).await.or_refusal()
     }
 
     async fn redeal(&self, redeal: &NewSession) -> Result<(), QuorumRefusal> {
-        or_refusal(self.quorum.redeal(&redeal.id, network(1), redeal.private_key.expose()).await)
+        self.quorum.redeal(&redeal.id, network(1), redeal.private_key.expose()).await.or_refusal()
     }
 
     async fn new_shares(&self, redeal: &NewSession) -> Option<Vec<String>> {
@@ -87,7 +90,7 @@ async fn new_shares_give_the_same_codes_and_old_ones_are_rejected() {
     assert_eq!(app.code(&other).await, Err(QuorumRefusal::Retired), "also in a session that was complete");
     assert_eq!(app.submit(&other.id, &shares[1]).await, Err(QuorumRefusal::Retired));
     assert_eq!(app.request_redeal(&shares[0], &custodians).await.map(drop), Err(QuorumRefusal::Retired));
-    app.advance(500 * 86_400);
+    app.advance(Duration::from_hours(500 * 24));
     let late = app.try_begin(&shares[0], HOUR, (None, None)).await;
     assert_eq!(late.map(drop), Err(QuorumRefusal::Retired), "for ever");
 }

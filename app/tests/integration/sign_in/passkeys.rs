@@ -4,7 +4,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
-use postern_app::backend::Settings;
 use postern_app::factors::webauthn::PasskeyDetails;
 use postern_app::users::SignedIn;
 use postern_core::engine::Result;
@@ -14,7 +13,7 @@ use postern_testing::{AssertionDraft, Authenticator, MemoryStore, VERIFIED};
 
 use crate::harness::accounts::{BOB, MILLISECOND, MINUTE, STEP_UP_WINDOW, with_key, with_totp};
 use crate::harness::restore::{back_up, restore_over};
-use crate::harness::{ADA, ORIGIN, ResultExt, TestApp, Visitor};
+use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
 
 impl Visitor {
     pub async fn passkey_assertion(
@@ -177,7 +176,7 @@ async fn passkey_that_an_empty_store_or_an_older_backup_lacks_is_not_reported_as
 
     let store = Arc::new(MemoryStore::default());
     restore_over(&*store, &backup, app.now()).await.expect("a restore");
-    let restored = TestApp::try_start(store, Settings::default()).await.expect("startup");
+    let restored = TestApp::start(Options { store, seed: 3, ..Options::default() }).await;
     assert_eq!(rejection(&restored, &mut new_key).await, bad_assertion(KeyResponseError::UnknownKey));
     let ada = restored.visitor().await.sign_in_with_passkey(&mut old_key).await;
     assert!(ada.passkeys().await.removed.is_empty());

@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
-use postern_app::backend::{Adapters, Settings};
+use postern_app::Services;
+use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
-use postern_app::{Services, factors};
 use postern_core::engine::InternalError;
 use postern_core::factor::{hotp as token, recovery_codes, totp as app};
 use postern_core::model::{NextAttempt, Refusal};
 use postern_core::port::WorkError;
-use postern_testing::{BusyQueue, SeededEntropy};
+use postern_testing::BusyQueue;
 
 use crate::harness::accounts::{
     BOB, HOUR, MINUTE, email_account, plain_codes, recovery, totp, with_recovery_codes, with_totp,
 };
-use crate::harness::{ADA, ResultExt, TestApp, Visitor, masters};
+use crate::harness::{ADA, Options, ResultExt, TestApp, Visitor};
 
 async fn codes_left(ada: &Visitor) -> Option<(usize, usize)> {
     let state = ada.app.portal.users.load_session_state(&ada.context).await.done();
@@ -202,17 +202,8 @@ async fn last_second_factor_cannot_be_removed_when_mfa_is_required() {
 }
 
 /// Starts a second instance on the same store with the given work queue.
-async fn with_queue(app: &TestApp, blocking_pool: Arc<BusyQueue>) -> Services {
-    let adapters = Adapters {
-        store: app.store.clone(),
-        clock: app.clock.clone(),
-        entropy: Arc::new(SeededEntropy::new(3)),
-        blocking_pool,
-        on_email_queued: Arc::new(|| {}),
-    };
-    Services::open(adapters, &masters(&[1]), Settings::default(), factors::built_in(1).methods())
-        .await
-        .expect("a portal")
+async fn with_queue(app: &TestApp, blocking_pool: Arc<BusyQueue>) -> Arc<Services> {
+    TestApp::start(Options { blocking_pool, ..app.peer() }).await.portal
 }
 
 #[tokio::test]

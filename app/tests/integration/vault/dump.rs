@@ -2,14 +2,15 @@
 
 use postern_core::seal::Sealer;
 
-use crate::vault::setup::{TestApp, entry, master};
+use crate::harness::{TestApp, masters};
+use crate::vault::setup::entry;
 
 const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";
 
 /// Returns the raw store keys and values, and the values decrypted with the master key.
 fn dump(app: &TestApp) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
-    let sealer = Sealer::new(&[master()]).expect("a key");
+    let sealer = Sealer::new(&masters(&[1])).expect("a key");
     let records = app.store.records();
     let decrypted = records.iter().filter_map(|(key, value)| Some(sealer.open(key, value).ok()?.to_vec())).collect();
     let names = |(key, value): (postern_core::port::Key, Vec<u8>)| {
@@ -25,9 +26,9 @@ fn contains(dump: &[Vec<u8>], text: &str) -> bool {
 #[tokio::test]
 async fn dump_reveals_no_user_hash_or_entry() {
     let app = TestApp::open().await;
-    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
-    app.replace(HASH, BLOB, "5fXrK1w4kD2mYdB3aPzQ7c", None).await.expect("it is replaced");
-    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
+    app.try_add_entries(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
+    app.replace_entry(HASH, BLOB, "5fXrK1w4kD2mYdB3aPzQ7c", None).await.expect("it is replaced");
+    app.try_add_entries(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("entries added");
     let (raw, decrypted) = dump(&app);
     for text in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "192.0.2"] {
         assert!(!contains(&raw, text) && !app.store.contains_bytes(text.as_bytes()), "{text}");
@@ -40,7 +41,7 @@ async fn dump_reveals_no_user_hash_or_entry() {
 async fn equal_entries_of_two_users_have_different_ciphertexts() {
     let app = TestApp::open().await;
     for hash in ["ada", "bob"] {
-        app.try_add(hash, 1, vec![entry(BLOB, None)]).await.expect("entries added");
+        app.try_add_entries(hash, 1, vec![entry(BLOB, None)]).await.expect("entries added");
     }
     let mut vaults = app.store.records();
     vaults.retain(|(key, _)| key.name() == "vault");
@@ -55,11 +56,11 @@ async fn removed_and_replaced_entries_are_erased() {
     let large = |text: &str| text.repeat(4_000);
     // Adds enough entries to span several store records.
     let texts: Vec<String> = (10..60).map(|number| large(&number.to_string()[..1]) + &number.to_string()).collect();
-    app.add(HASH, &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    app.add_entries(HASH, &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let record_count = app.store.records().len();
-    app.replace(HASH, &texts[0], &large("z"), None).await.expect("it is replaced");
+    app.replace_entry(HASH, &texts[0], &large("z"), None).await.expect("it is replaced");
     assert_eq!(app.store.records().len(), record_count);
-    app.remove(HASH, &[&texts[49]]).await;
+    app.remove_entries(HASH, &[&texts[49]]).await;
     let (_, decrypted) = dump(&app);
     assert!(contains(&decrypted, &texts[1]) && !contains(&decrypted, &texts[0]) && !contains(&decrypted, &texts[49]));
 }

@@ -4,15 +4,16 @@ use std::time::Duration;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::setup::{TestApp, entries, network, or_refusal, user};
+use crate::harness::{ResultExt, TestApp, network};
+use crate::vault::setup::{entries, user};
 
 const DAY: Duration = Duration::from_hours(24);
 
 /// Adds `count` entries that each use 4,352 bytes of quota.
-async fn add(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
+async fn add_entries(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
     let blobs = blobs(count);
     let texts: Vec<&str> = blobs.iter().map(String::as_str).collect();
-    or_refusal(app.vaults.add(&user(hash), network(last), entries(&texts), true).await).map(drop)
+    app.vaults.add(&user(hash), network(last), entries(&texts), true).await.or_refusal().map(drop)
 }
 
 fn blobs(count: usize) -> Vec<String> {
@@ -40,7 +41,7 @@ async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
     assert_eq!(add(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
     assert_eq!(add(&app, "a", 1, 1_000).await, Ok(()), "existing entries are not growth");
     let all = blobs(1_000);
-    app.remove("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    app.remove_entries("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
     assert_eq!(add(&app, "b", 1, 1_000).await, Ok(()));
     assert_eq!(add(&app, "small", 1, 1).await, Err(refusal), "removal does not refund growth");
     assert_eq!(add(&app, "elsewhere", 2, 1_000).await, Ok(()), "others are not limited");
@@ -51,8 +52,8 @@ async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
 #[tokio::test]
 async fn replacement_counts_towards_growth_limit_only_if_larger() {
     let app = TestApp::open().await;
-    app.add("small", &["0", "1"]).await;
+    app.add_entries("small", &["0", "1"]).await;
     let refusal = exhaust_limit(&app).await;
-    assert_eq!(app.replace("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
-    assert_eq!(app.replace("small", "0", "zero", None).await, Ok("zero".to_owned()));
+    assert_eq!(app.replace_entry("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
+    assert_eq!(app.replace_entry("small", "0", "zero", None).await, Ok("zero".to_owned()));
 }

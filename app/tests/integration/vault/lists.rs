@@ -4,121 +4,122 @@ use std::time::Duration;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::setup::{TestApp, describe, entries, entry};
+use crate::harness::TestApp;
+use crate::vault::setup::{describe, entries, entry};
 
 #[tokio::test]
 async fn entries_keep_insertion_order() {
     let app = TestApp::open().await;
-    assert!(app.add("ada", &["c", "a"]).await, "the first one makes the vault");
-    assert!(!app.add("ada", &["b"]).await);
-    assert_eq!(app.list("ada").await.expect("a list"), ["c", "a", "b"]);
+    assert!(app.add_entries("ada", &["c", "a"]).await, "the first one makes the vault");
+    assert!(!app.add_entries("ada", &["b"]).await);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["c", "a", "b"]);
 }
 
 #[tokio::test]
 async fn adding_existing_entry_only_updates_its_name() {
     let app = TestApp::open().await;
     let first = vec![entry("a", Some("Shop")), entry("b", None)];
-    app.try_add("ada", 1, first).await.expect("entries added");
+    app.try_add_entries("ada", 1, first).await.expect("entries added");
     let again = vec![entry("c", None), entry("b", Some("Bank")), entry("a", None)];
-    let added = app.try_add("ada", 1, again).await.expect("entries added");
+    let added = app.try_add_entries("ada", 1, again).await.expect("entries added");
     assert_eq!((describe(&added.entries), added.user_created), (vec!["a".into(), "b=Bank".into(), "c".into()], false));
-    assert_eq!(app.list("ada").await.expect("a list"), ["a", "b=Bank", "c"]);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["a", "b=Bank", "c"]);
 }
 
 #[tokio::test]
 async fn last_name_wins_for_duplicate_entry_in_request() {
     let app = TestApp::open().await;
     let twice = vec![entry("a", Some("one")), entry("b", None), entry("a", Some("two"))];
-    let added = app.try_add("ada", 1, twice).await.expect("entries added");
+    let added = app.try_add_entries("ada", 1, twice).await.expect("entries added");
     assert_eq!(describe(&added.entries), ["a=two", "b"]);
 }
 
 #[tokio::test]
 async fn equal_entries_of_two_users_are_independent() {
     let app = TestApp::open().await;
-    app.add("ada", &["a", "b"]).await;
-    assert!(app.add("bob", &["a"]).await);
-    assert_eq!(app.replace("bob", "a", "c", None).await, Ok("c".to_owned()));
-    assert_eq!(app.remove("bob", &["c", "b"]).await, 1);
-    assert_eq!(app.list("ada").await.expect("a list"), ["a", "b"]);
-    assert_eq!(app.list("bob").await, Err(VaultRefusal::NoVault));
+    app.add_entries("ada", &["a", "b"]).await;
+    assert!(app.add_entries("bob", &["a"]).await);
+    assert_eq!(app.replace_entry("bob", "a", "c", None).await, Ok("c".to_owned()));
+    assert_eq!(app.remove_entries("bob", &["c", "b"]).await, 1);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["a", "b"]);
+    assert_eq!(app.list_entries("bob").await, Err(VaultRefusal::NoVault));
 }
 
 #[tokio::test]
 async fn replacement_keeps_position_and_name_unless_renamed() {
     let app = TestApp::open().await;
     let named = vec![entry("a", Some("Token")), entry("b", None), entry("c", None)];
-    app.try_add("ada", 1, named).await.expect("entries added");
-    assert_eq!(app.replace("ada", "a", "a1", None).await, Ok("a1=Token".to_owned()));
-    assert_eq!(app.replace("ada", "a1", "a2", Some("Key")).await, Ok("a2=Key".to_owned()));
-    assert_eq!(app.replace("ada", "b", "b", Some("Same")).await, Ok("b=Same".to_owned()));
-    assert_eq!(app.list("ada").await.expect("a list"), ["a2=Key", "b=Same", "c"]);
-    assert_eq!(app.replace("ada", "c", "b", Some("One")).await, Ok("b=One".to_owned()), "which is there already");
-    assert_eq!(app.list("ada").await.expect("a list"), ["a2=Key", "b=One"]);
+    app.try_add_entries("ada", 1, named).await.expect("entries added");
+    assert_eq!(app.replace_entry("ada", "a", "a1", None).await, Ok("a1=Token".to_owned()));
+    assert_eq!(app.replace_entry("ada", "a1", "a2", Some("Key")).await, Ok("a2=Key".to_owned()));
+    assert_eq!(app.replace_entry("ada", "b", "b", Some("Same")).await, Ok("b=Same".to_owned()));
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["a2=Key", "b=Same", "c"]);
+    assert_eq!(app.replace_entry("ada", "c", "b", Some("One")).await, Ok("b=One".to_owned()), "which is there already");
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["a2=Key", "b=One"]);
 }
 
 #[tokio::test]
 async fn replacing_missing_entry_is_rejected() {
     let app = TestApp::open().await;
-    app.add("ada", &["a"]).await;
-    assert_eq!(app.replace("ada", "a", "b", None).await, Ok("b".to_owned()));
+    app.add_entries("ada", &["a"]).await;
+    assert_eq!(app.replace_entry("ada", "a", "b", None).await, Ok("b".to_owned()));
     for old in ["a", "never"] {
-        assert_eq!(app.replace("ada", old, "c", None).await, Err(VaultRefusal::EntryGone));
+        assert_eq!(app.replace_entry("ada", old, "c", None).await, Err(VaultRefusal::EntryGone));
     }
-    assert_eq!(app.replace("nobody", "b", "c", None).await, Err(VaultRefusal::EntryGone));
-    assert_eq!(app.list("ada").await.expect("a list"), ["b"]);
-    assert_eq!(app.list("nobody").await, Err(VaultRefusal::NoVault));
+    assert_eq!(app.replace_entry("nobody", "b", "c", None).await, Err(VaultRefusal::EntryGone));
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["b"]);
+    assert_eq!(app.list_entries("nobody").await, Err(VaultRefusal::NoVault));
 }
 
 #[tokio::test]
 async fn removal_counts_only_existing_entries() {
     let app = TestApp::open().await;
-    app.add("ada", &["a", "b", "c"]).await;
-    assert_eq!(app.remove("ada", &["b", "never", "b"]).await, 1);
-    assert_eq!(app.remove("ada", &["b"]).await, 0);
-    assert_eq!(app.remove("ada", &[]).await, 0);
-    assert_eq!(app.remove("nobody", &["a"]).await, 0);
-    assert_eq!(app.list("ada").await.expect("a list"), ["a", "c"]);
+    app.add_entries("ada", &["a", "b", "c"]).await;
+    assert_eq!(app.remove_entries("ada", &["b", "never", "b"]).await, 1);
+    assert_eq!(app.remove_entries("ada", &["b"]).await, 0);
+    assert_eq!(app.remove_entries("ada", &[]).await, 0);
+    assert_eq!(app.remove_entries("nobody", &["a"]).await, 0);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["a", "c"]);
 }
 
 #[tokio::test]
 async fn removing_last_entry_deletes_vault() {
     let app = TestApp::open().await;
     let before = app.store.keys(app.now()).len();
-    app.add("ada", &["a", "b"]).await;
-    assert_eq!(app.remove("ada", &["a", "b"]).await, 2);
-    assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
-    assert_eq!(app.remove("ada", &["a"]).await, 0);
+    app.add_entries("ada", &["a", "b"]).await;
+    assert_eq!(app.remove_entries("ada", &["a", "b"]).await, 2);
+    assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
+    assert_eq!(app.remove_entries("ada", &["a"]).await, 0);
     // The rate limit counters for new and unknown vaults remain.
     assert_eq!(app.store.keys(app.now()).len(), before + 2, "nothing is left of it");
-    assert!(app.add("ada", &["c"]).await);
-    assert_eq!(app.list("ada").await.expect("a list"), ["c"]);
+    assert!(app.add_entries("ada", &["c"]).await);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["c"]);
 }
 
 #[tokio::test]
 async fn emptied_vault_stays_deleted_under_clock_skew() {
     let app = TestApp::open().await;
-    app.add("ada", &["a"]).await;
-    app.remove("ada", &["a"]).await;
+    app.add_entries("ada", &["a"]).await;
+    app.remove_entries("ada", &["a"]).await;
     // Simulates an instance whose clock is one second behind.
     app.clock.set(app.now() - Duration::from_secs(1));
-    assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
-    assert_eq!(app.replace("ada", "a", "b", None).await, Err(VaultRefusal::EntryGone));
-    assert_eq!(app.remove("ada", &["a"]).await, 0);
-    assert!(app.add("ada", &["c"]).await, "it is new");
-    assert_eq!(app.list("ada").await.expect("a list"), ["c"]);
+    assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
+    assert_eq!(app.replace_entry("ada", "a", "b", None).await, Err(VaultRefusal::EntryGone));
+    assert_eq!(app.remove_entries("ada", &["a"]).await, 0);
+    assert!(app.add_entries("ada", &["c"]).await, "it is new");
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["c"]);
     app.advance(Duration::from_secs(1));
-    assert_eq!(app.list("ada").await.expect("a list"), ["c"]);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), ["c"]);
 }
 
 #[tokio::test]
 async fn adding_empty_list_does_not_create_vault() {
     let app = TestApp::open().await;
-    let added = app.try_add("ada", 1, Vec::new()).await.expect("a valid response");
+    let added = app.try_add_entries("ada", 1, Vec::new()).await.expect("a valid response");
     assert!(!added.user_created && added.entries.is_empty());
-    assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
-    app.add("ada", &["a"]).await;
-    let added = app.try_add("ada", 1, Vec::new()).await.expect("a valid response");
+    assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
+    app.add_entries("ada", &["a"]).await;
+    let added = app.try_add_entries("ada", 1, Vec::new()).await.expect("a valid response");
     assert_eq!((describe(&added.entries), added.user_created), (vec!["a".to_owned()], false));
 }
 
@@ -127,7 +128,7 @@ async fn thousand_entries_round_trip() {
     let app = TestApp::open().await;
     let texts: Vec<String> = (0..1_000).map(|number| format!("blob-{number}")).collect();
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let added = app.try_add("ada", 1, entries(&texts)).await.expect("entries added");
+    let added = app.try_add_entries("ada", 1, entries(&texts)).await.expect("entries added");
     assert_eq!(describe(&added.entries), texts);
-    assert_eq!(app.list("ada").await.expect("a list"), texts);
+    assert_eq!(app.list_entries("ada").await.expect("a list"), texts);
 }

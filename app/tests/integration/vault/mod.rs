@@ -5,6 +5,6 @@ mod growth;
 mod limits;
 mod lists;
 mod races;
-pub mod setup;
+mod setup;
 mod store_failures;
 mod unused;

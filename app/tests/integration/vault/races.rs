@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::setup::{ENTRY_BYTES, TestApp, entries};
+use crate::harness::TestApp;
+use crate::vault::setup::{ENTRY_BYTES, entries};
 
 /// Spawns `racers` tasks and returns their results in order.
 async fn concurrently<T, F>(app: &Arc<TestApp>, task_count: usize, race: impl Fn(Arc<TestApp>, usize) -> F) -> Vec<T>
@@ -19,19 +20,20 @@ where
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn concurrent_replacements_of_one_entry_succeed_once() {
     let app = Arc::new(TestApp::open().await);
-    app.add("ada", &["before", "counter", "behind"]).await;
+    app.add_entries("ada", &["before", "counter", "behind"]).await;
     for round in 0..5 {
-        let old = if round == 0 { "counter".to_owned() } else { app.list("ada").await.expect("a list")[1].clone() };
+        let old =
+            if round == 0 { "counter".to_owned() } else { app.list_entries("ada").await.expect("a list")[1].clone() };
         let results = concurrently(&app, 50, |app, task_index| {
             let old = old.clone();
             let new = format!("{round}-{task_index}");
-            async move { app.replace("ada", &old, &new, None).await }
+            async move { app.replace_entry("ada", &old, &new, None).await }
         })
         .await;
         let done: Vec<_> = results.iter().filter_map(|result| result.as_ref().ok()).collect();
         assert_eq!(done.len(), 1, "{results:?}");
         assert!(results.iter().all(|result| result.is_ok() || *result == Err(VaultRefusal::EntryGone)));
-        assert_eq!(app.list("ada").await.expect("a list"), ["before", done[0], "behind"]);
+        assert_eq!(app.list_entries("ada").await.expect("a list"), ["before", done[0], "behind"]);
     }
 }
 
@@ -39,14 +41,14 @@ async fn concurrent_replacements_of_one_entry_succeed_once() {
 async fn concurrent_removals_count_each_entry_once() {
     let app = Arc::new(TestApp::open().await);
     let texts: Vec<String> = (0..20).map(|number| number.to_string()).collect();
-    app.add("ada", &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    app.add_entries("ada", &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let counts = concurrently(&app, 20, |app, task_index| async move {
         let one = task_index.to_string();
         let other = ((task_index + 1) % 20).to_string();
-        app.remove("ada", &[&one, &other]).await
+        app.remove_entries("ada", &[&one, &other]).await
     });
     assert_eq!(counts.await.iter().sum::<usize>(), 20);
-    assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
+    assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
@@ -54,10 +56,10 @@ async fn concurrent_first_adds_create_one_vault_with_all_entries() {
     let app = Arc::new(TestApp::open().await);
     let created = concurrently(&app, 20, |app, task_index| async move {
         let host = u8::try_from(task_index).expect("few");
-        app.try_add("ada", host, entries(&[&task_index.to_string()])).await.expect("entries added").user_created
+        app.try_add_entries("ada", host, entries(&[&task_index.to_string()])).await.expect("entries added").user_created
     });
     assert_eq!(created.await.iter().filter(|created| **created).count(), 1);
-    let mut list = app.list("ada").await.expect("a list");
+    let mut list = app.list_entries("ada").await.expect("a list");
     list.sort_by_key(|text| text.parse::<usize>().expect("a number"));
     assert_eq!(list, (0..20).map(|number| number.to_string()).collect::<Vec<_>>());
 }
@@ -68,21 +70,25 @@ async fn concurrent_changes_neither_exceed_nor_leak_quota() {
     for round in 0..3 {
         let added = concurrently(&app, 40, move |app, task_index| async move {
             let hash = format!("user-{}", task_index % 8);
-            app.try_add(&hash, u8::try_from(task_index).expect("few"), entries(&[&format!("{round}-{task_index}")]))
-                .await
+            app.try_add_entries(
+                &hash,
+                u8::try_from(task_index).expect("few"),
+                entries(&[&format!("{round}-{task_index}")]),
+            )
+            .await
         });
         let added = added.await.into_iter().flatten().count();
         assert!(added <= 10, "{added}");
         // Fills the quota that concurrent requests reserved and then released.
         let mut more = 0;
-        while app.try_add("user-0", 1, entries(&[&format!("{round}-more-{more}")])).await.is_ok() {
+        while app.try_add_entries("user-0", 1, entries(&[&format!("{round}-more-{more}")])).await.is_ok() {
             more += 1;
         }
         assert_eq!(added + more, 10, "exactly what there is room for");
         let removed = concurrently(&app, 8, |app, task_index| async move {
             let hash = format!("user-{task_index}");
-            let list = app.list(&hash).await.unwrap_or_default();
-            app.remove(&hash, &list.iter().map(String::as_str).collect::<Vec<_>>()).await
+            let list = app.list_entries(&hash).await.unwrap_or_default();
+            app.remove_entries(&hash, &list.iter().map(String::as_str).collect::<Vec<_>>()).await
         });
         assert_eq!(removed.await.iter().sum::<usize>(), 10);
     }
@@ -91,20 +97,20 @@ async fn concurrent_changes_neither_exceed_nor_leak_quota() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn list_is_consistent_during_concurrent_changes() {
     let app = Arc::new(TestApp::open().await);
-    app.add("ada", &["still", "0"]).await;
+    app.add_entries("ada", &["still", "0"]).await;
     let writer = tokio::spawn({
         let app = Arc::clone(&app);
         async move {
             for number in 0..200 {
                 let old = number.to_string();
                 let new = (number + 1).to_string();
-                app.replace("ada", &old, &new, None).await.expect("nobody else moves it");
+                app.replace_entry("ada", &old, &new, None).await.expect("nobody else moves it");
             }
         }
     });
     let mut last = 0;
     while last < 200 {
-        let list = app.list("ada").await.expect("a list");
+        let list = app.list_entries("ada").await.expect("a list");
         assert_eq!((list.len(), list[0].as_str()), (2, "still"));
         let now = list[1].parse::<u32>().expect("a number");
         assert!(now >= last, "it never goes back: {now} after {last}");

@@ -5,7 +5,8 @@ use std::time::Duration;
 use postern_app::vault::VaultRefusal;
 use postern_core::port::Key;
 
-use crate::vault::setup::{ENTRY_BYTES, TestApp};
+use crate::harness::TestApp;
+use crate::vault::setup::ENTRY_BYTES;
 
 const DAY: Duration = Duration::from_hours(24);
 const MONTH: Duration = Duration::from_hours(30 * 24);
@@ -13,7 +14,7 @@ const MONTH: Duration = Duration::from_hours(30 * 24);
 /// Returns an application whose 30-day vault expiry was enabled 30 days ago.
 async fn app() -> TestApp {
     let app = TestApp::open().await;
-    let app = TestApp { vaults: app.vaults.clone().with_unused_ttl(Some(MONTH)), ..app };
+    let app = app.with_vaults(|vaults| vaults.with_unused_ttl(Some(MONTH)));
     assert_eq!(app.vaults.sweep().await.expect("a sweep"), 0);
     app.advance(MONTH);
     app
@@ -26,14 +27,14 @@ async fn sweep(app: &TestApp) -> usize {
 #[tokio::test]
 async fn unused_vault_is_deleted_and_frees_its_quota() {
     let app = app().await;
-    let app = TestApp { vaults: app.vaults.clone().with_max_bytes(2 * ENTRY_BYTES), ..app };
-    app.add("ada", &["a", "b"]).await;
+    let app = app.with_vaults(|vaults| vaults.with_max_bytes(2 * ENTRY_BYTES));
+    app.add_entries("ada", &["a", "b"]).await;
     app.advance(MONTH.saturating_sub(Duration::from_millis(1)));
     assert_eq!(sweep(&app).await, 0);
     app.advance(Duration::from_millis(1));
     assert_eq!(sweep(&app).await, 1);
-    assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault));
-    assert!(app.add("bob", &["a", "b"]).await, "there is room again");
+    assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault));
+    assert!(app.add_entries("bob", &["a", "b"]).await, "there is room again");
     assert_eq!(sweep(&app).await, 0, "once");
     let left = app.store.keys(app.now());
     let is_vault_record = |key: &&Key| key.name() == "vault" || key.name().starts_with("vault/");
@@ -44,28 +45,30 @@ async fn unused_vault_is_deleted_and_frees_its_quota() {
 async fn reading_or_writing_vault_prevents_expiry() {
     let app = app().await;
     for hash in ["listed", "added to", "changed", "left alone"] {
-        app.add(&hash.replace(' ', "-"), &["0"]).await;
+        app.add_entries(&hash.replace(' ', "-"), &["0"]).await;
     }
     for round in 0..5 {
         app.advance(MONTH.saturating_sub(DAY));
-        app.list("listed").await.expect("an existing vault");
-        app.add("added-to", &["0"]).await;
-        app.replace("changed", &round.to_string(), &(round + 1).to_string(), None).await.expect("an existing vault");
+        app.list_entries("listed").await.expect("an existing vault");
+        app.add_entries("added-to", &["0"]).await;
+        app.replace_entry("changed", &round.to_string(), &(round + 1).to_string(), None)
+            .await
+            .expect("an existing vault");
         assert_eq!(sweep(&app).await, usize::from(round == 1), "round {round}");
     }
-    assert_eq!(app.list("left-alone").await, Err(VaultRefusal::NoVault));
+    assert_eq!(app.list_entries("left-alone").await, Err(VaultRefusal::NoVault));
 }
 
 #[tokio::test]
 async fn last_used_time_updates_once_per_day() {
     let app = app().await;
-    app.add("ada", &["a"]).await;
+    app.add_entries("ada", &["a"]).await;
     let before = app.store.records();
     app.advance(DAY.saturating_sub(Duration::from_secs(1)));
-    app.list("ada").await.expect("an existing vault");
+    app.list_entries("ada").await.expect("an existing vault");
     assert_eq!(sorted(app.store.records()), sorted(before.clone()));
     app.advance(Duration::from_secs(1));
-    app.list("ada").await.expect("an existing vault");
+    app.list_entries("ada").await.expect("an existing vault");
     assert_ne!(sorted(app.store.records()), sorted(before));
 }
 
@@ -77,19 +80,15 @@ fn sorted<T: Ord>(mut list: Vec<T>) -> Vec<T> {
 #[tokio::test]
 async fn expiry_period_starts_when_expiry_is_enabled() {
     let app = TestApp::open().await;
-    app.add("ada", &["a"]).await;
+    app.add_entries("ada", &["a"]).await;
     app.advance(10 * MONTH);
-    let app = TestApp { vaults: app.vaults.clone().with_unused_ttl(Some(MONTH)), ..app };
+    let app = app.with_vaults(|vaults| vaults.with_unused_ttl(Some(MONTH)));
     assert_eq!(sweep(&app).await, 0, "expiry was just enabled");
     app.advance(MONTH.saturating_sub(Duration::from_millis(1)));
     assert_eq!(sweep(&app).await, 0);
     app.advance(Duration::from_millis(1));
     // Disabling and re-enabling expiry restarts the period.
-    let without_expiry = TestApp {
-        vaults: app.vaults.clone().with_unused_ttl(None),
-        store: app.store.clone(),
-        clock: app.clock.clone(),
-    };
+    let without_expiry = app.with_vaults(|vaults| vaults.with_unused_ttl(None));
     assert_eq!(sweep(&without_expiry).await, 0);
     assert_eq!(sweep(&app).await, 0);
     app.advance(MONTH);
@@ -100,15 +99,15 @@ async fn expiry_period_starts_when_expiry_is_enabled() {
 async fn interrupted_sweep_is_completed_by_next_sweep() {
     for call in 0..8 {
         let app = app().await;
-        let app = TestApp { vaults: app.vaults.clone().with_max_bytes(ENTRY_BYTES), ..app };
-        app.add("ada", &["a"]).await;
+        let app = app.with_vaults(|vaults| vaults.with_max_bytes(ENTRY_BYTES));
+        app.add_entries("ada", &["a"]).await;
         app.advance(MONTH);
         app.store.fail_after(call);
         let swept = app.vaults.sweep().await;
         app.store.set_down(false);
         let again = sweep(&app).await;
         assert!(swept.is_ok() || again <= 1, "call {call}");
-        assert_eq!(app.list("ada").await, Err(VaultRefusal::NoVault), "call {call}");
-        app.add("bob", &["a"]).await;
+        assert_eq!(app.list_entries("ada").await, Err(VaultRefusal::NoVault), "call {call}");
+        app.add_entries("bob", &["a"]).await;
     }
 }

@@ -22,7 +22,7 @@ const STEPS_BEFORE_KILL: std::ops::Range<usize> = 1..80;
 const KILL_DELAY_MS: std::ops::Range<u64> = 0..20;
 
 /// The server process and its store.
-struct TestApp {
+struct Deployment {
     postern: Process,
     redis: Option<RedisServer>,
     visitors: Arc<AtomicUsize>,
@@ -30,7 +30,7 @@ struct TestApp {
     steps: Arc<AtomicUsize>,
 }
 
-impl TestApp {
+impl Deployment {
     fn open(redis: Option<RedisServer>) -> Self {
         let url = redis.as_ref().map(RedisServer::url).unwrap_or_default();
         let settings = [("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32"), ("POSTERN_REDIS_URL", &url)];
@@ -95,7 +95,7 @@ async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
     println!("POSTERN_KILL_SEED={seed}");
     let mut rng = Rng::with_seed(seed);
     let mut totals = Totals::default();
-    let mut app = TestApp::open(redis);
+    let mut app = Deployment::open(redis);
     let mut active: Vec<Visitor> = (0..CONCURRENCY).map(|_| app.new_visitor()).collect();
     let mut done = Vec::new();
     for _ in 0..KILLS {

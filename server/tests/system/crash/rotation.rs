@@ -43,7 +43,7 @@ struct User {
 }
 
 /// The server, and a second instance if the store is Redis.
-struct TestApp {
+struct Instances {
     postern: Process,
     second: Option<Process>,
     mail: SmtpServer,
@@ -58,7 +58,7 @@ struct ClientRecords {
     encryption_key_ids: BTreeSet<Vec<u8>>,
 }
 
-impl TestApp {
+impl Instances {
     async fn open(redis: Option<RedisServer>) -> Self {
         let mail = SmtpServer::start().await;
         let settings = [
@@ -174,7 +174,12 @@ async fn assert_users_intact(service: &Service, users: Vec<User>) {
 }
 
 /// Starts a rotation and kills the server partway through, up to [`INTERRUPTIONS`] times.
-async fn rotate_and_kill(app: &mut TestApp, (old, new): (&Service, &Service), client_ids: (&str, &str), users: usize) {
+async fn rotate_and_kill(
+    app: &mut Instances,
+    (old, new): (&Service, &Service),
+    client_ids: (&str, &str),
+    users: usize,
+) {
     let seed = std::env::var("POSTERN_KILL_SEED").ok().and_then(|seed| seed.parse().ok());
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
     // Shown when the test fails.
@@ -228,7 +233,7 @@ async fn assert_sample_validates(service: &mut Service, users: &[User], count: u
 /// Checks that an interrupted API key rotation from A to B must complete before B can be rotated to C.
 async fn check_chained_rotation(redis: Option<RedisServer>) {
     const USER_COUNT: usize = 200;
-    let mut app = TestApp::open(redis).await;
+    let mut app = Instances::open(redis).await;
     let (old, from) = app.service("ada@example.org").await;
     let (new, to) = app.service("bob@example.org").await;
     let (third, _) = app.service("eve@example.org").await;
@@ -261,7 +266,7 @@ async fn unfinished_api_key_rotation_blocks_chained_rotation_on_redis() {
 
 async fn check_resumed_rotation(redis: Option<RedisServer>) {
     let count = std::env::var("POSTERN_ROTATED").ok().and_then(|count| count.parse().ok()).unwrap_or(USER_COUNT);
-    let mut app = TestApp::open(redis).await;
+    let mut app = Instances::open(redis).await;
     let (old, from) = app.service("ada@example.org").await;
     let (new, to) = app.service("bob@example.org").await;
     app.postern.kill();

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use postern_core::model::{Refusal, Timestamp};
 
-use crate::harness::{ResultExt, TestApp};
+use crate::harness::{Options, ResultExt, TestApp};
 
 const STEP: Duration = Duration::from_secs(30);
 
@@ -60,7 +60,7 @@ async fn code_is_accepted_only_within_one_time_step_of_skew() {
 
 #[tokio::test]
 async fn zero_skew_accepts_only_current_time_step() {
-    let app = TestApp::with_skew(0).await;
+    let app = TestApp::start(Options { totp_skew: 0, ..Options::default() }).await;
     let ada = app.visitor().await;
     let phone = ada.enrol_totp().await;
     app.advance(STEP * 4);

@@ -4,12 +4,13 @@ use postern_core::factor::security_key::{
     Assertion, AuthenticationCeremony, AuthenticationResponse, KIND, RegistrationCeremony, RegistrationResponse,
     RelyingParty, SecurityKey, State, UserEntity, u2f, verify_assertion, verify_registration,
 };
-use postern_core::factor::{Factor, Submission, Verdict};
+use postern_core::factor::{Submission, Verdict};
 use postern_core::model::{KeyResponseError, Timestamp};
 use postern_testing::{AssertionDraft, Authenticator, U2fToken};
 use serde_json::{Value, json};
 
-use crate::sign_in::security_keys::setup::{ORIGIN, response_error};
+use crate::harness::ORIGIN;
+use crate::sign_in::security_keys::setup::response_error;
 
 const APP_ID: &str = "https://door.example.org/app-id.json";
 const OTHER_APP_ID: &str = "https://door.example.org/other.json";

@@ -6,7 +6,8 @@ use postern_core::engine::UseCaseError;
 use postern_core::model::{KeyResponseError, Refusal};
 use postern_testing::Authenticator;
 
-use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+use crate::harness::{ORIGIN, ResultExt, TestApp, Visitor};
+use crate::sign_in::security_keys::setup::key_error;
 
 /// Spawns all futures and returns their results in order.
 async fn concurrently<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
@@ -25,7 +26,7 @@ async fn concurrent_copies_of_assertion_succeed_once() {
         let visitor = Visitor::start().await;
         let mut key = Authenticator { increments_counter: has_sign_count, ..Authenticator::new(1) };
         visitor.register(&mut key).await;
-        let options = visitor.start_sign_in().await;
+        let options = visitor.start_authentication().await;
         let response = key.get(&options, ORIGIN, |_| {});
         let requests = (0..50).map(|_| {
             let visitor = visitor.clone();
@@ -35,7 +36,7 @@ async fn concurrent_copies_of_assertion_succeed_once() {
         let results = concurrently(requests.collect()).await;
         assert_eq!(results.iter().filter(|response| response.is_ok()).count(), 1);
         for rejected in results.into_iter().filter(Result::is_err) {
-            let reason = refusal(rejected);
+            let reason = rejected.refusal();
             assert!(
                 matches!(reason, Refusal::BadAssertion(KeyResponseError::NoCeremony) | Refusal::Throttled { .. }),
                 "{reason:?}"
@@ -67,12 +68,12 @@ async fn overlapping_ceremonies_in_two_tabs_both_succeed() {
     let mut second = Authenticator::new(2);
     let first_options = first_tab.start_registration().await;
     let second_options = other.start_registration().await;
-    done(other.submit_registration(&second.create(&second_options, ORIGIN, |_| {})).await);
-    done(first_tab.submit_registration(&first.create(&first_options, ORIGIN, |_| {})).await);
-    let first_options = first_tab.start_sign_in().await;
-    let second_options = other.start_sign_in().await;
-    done(other.submit_assertion(&second.get(&second_options, ORIGIN, |_| {})).await);
-    done(first_tab.submit_assertion(&first.get(&first_options, ORIGIN, |_| {})).await);
+    other.submit_registration(&second.create(&second_options, ORIGIN, |_| {})).await.done();
+    first_tab.submit_registration(&first.create(&first_options, ORIGIN, |_| {})).await.done();
+    let first_options = first_tab.start_authentication().await;
+    let second_options = other.start_authentication().await;
+    other.submit_assertion(&second.get(&second_options, ORIGIN, |_| {})).await.done();
+    first_tab.submit_assertion(&first.get(&first_options, ORIGIN, |_| {})).await.done();
     let handles: Vec<_> = first_tab.keys().await.into_iter().map(|key| key.state.user_handle).collect();
     assert_eq!(handles[0], handles[1]);
 }
@@ -82,7 +83,7 @@ async fn rejected_response_consumes_ceremony() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
-    let options = visitor.start_sign_in().await;
+    let options = visitor.start_authentication().await;
     let broken = key.get(&options, ORIGIN, |draft| draft.flags = 0);
     assert_eq!(key_error(visitor.submit_assertion(&broken).await), KeyResponseError::UserNotPresent);
     let valid = key.get(&options, ORIGIN, |_| {});
@@ -109,7 +110,7 @@ async fn challenge_expires_after_five_minutes() {
             assert_eq!(key_error(response), KeyResponseError::NoCeremony);
             visitor.register(&mut key).await;
         }
-        let options = visitor.start_sign_in().await;
+        let options = visitor.start_authentication().await;
         visitor.app.clock.advance(delay);
         let response = visitor.submit_assertion(&key.get(&options, ORIGIN, |_| {})).await;
         assert_eq!(response.is_ok(), is_accepted);
@@ -126,13 +127,13 @@ async fn ceremony_is_bound_to_its_session() {
     let response = key.create(&options, ORIGIN, |_| {});
     assert_eq!(key_error(eve.submit_registration(&response).await), KeyResponseError::NoCeremony);
     assert!(eve.keys().await.is_empty());
-    done(ada.submit_registration(&response).await);
+    ada.submit_registration(&response).await.done();
 
     eve.register(&mut Authenticator::new(2)).await;
-    let options = ada.start_sign_in().await;
+    let options = ada.start_authentication().await;
     let response = key.get(&options, ORIGIN, |_| {});
     assert_eq!(key_error(eve.submit_assertion(&response).await), KeyResponseError::NoCeremony);
-    done(ada.submit_assertion(&response).await);
+    ada.submit_assertion(&response).await.done();
 }
 
 #[tokio::test]
@@ -152,9 +153,9 @@ async fn challenges_are_rate_limited_but_not_counted_as_failures() {
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     for _ in 0..50 {
-        visitor.start_sign_in().await;
+        visitor.start_authentication().await;
     }
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
     let until = loop {
         match visitor.app.portal.security_keys.begin_authentication(&visitor.context).await {
             Ok(_) => {}
@@ -163,7 +164,7 @@ async fn challenges_are_rate_limited_but_not_counted_as_failures() {
         }
     };
     visitor.app.clock.set(until);
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }
 
 #[tokio::test]
@@ -173,13 +174,13 @@ async fn five_invalid_assertions_trigger_backoff() {
     visitor.register(&mut key).await;
     for _ in 0..5 {
         assert_eq!(
-            key_error(visitor.try_sign_in(&mut key, |draft| draft.flags = 0).await),
+            key_error(visitor.try_authenticate(&mut key, |draft| draft.flags = 0).await),
             KeyResponseError::UserNotPresent
         );
     }
-    let throttled = refusal(visitor.try_sign_in(&mut key, |_| {}).await);
+    let throttled = visitor.try_authenticate(&mut key, |_| {}).await.refusal();
     let Refusal::Throttled { until } = throttled else { panic!("{throttled:?}") };
     visitor.app.clock.set(until);
-    visitor.sign_in(&mut key).await;
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }

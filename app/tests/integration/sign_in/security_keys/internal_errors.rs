@@ -9,7 +9,7 @@ use postern_core::model::Refusal;
 use postern_testing::Authenticator;
 use serde_json::{Value, json};
 
-use crate::sign_in::security_keys::setup::ORIGIN;
+use crate::harness::ORIGIN;
 
 fn rp() -> RelyingParty {
     RelyingParty::from_origin("Door", ORIGIN)

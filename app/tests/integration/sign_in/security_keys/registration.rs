@@ -7,13 +7,14 @@ use postern_testing::{
 use serde_cbor_2::Value as Cbor;
 use serde_json::json;
 
-use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+use crate::harness::{ORIGIN, ResultExt, TestApp, Visitor};
+use crate::sign_in::security_keys::setup::key_error;
 
 /// Asserts that registration fails with `expected` and stores nothing if `change` is applied, and succeeds otherwise.
 async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut RegistrationDraft)) {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    assert_eq!(key_error(visitor.try_register(&mut key, change).await), expected);
+    assert_eq!(key_error(visitor.try_register_with(&mut key, change).await), expected);
     assert!(visitor.keys().await.is_empty());
     visitor.register(&mut key).await;
 }
@@ -23,7 +24,7 @@ async fn registration_stores_credential_without_raising_level() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator { transports: vec!["usb", "nfc"], backup: BACKUP_ELIGIBLE, ..Authenticator::new(1) };
     let options = visitor.start_registration().await;
-    let added = done(visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await);
+    let added = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await.done();
     assert_eq!(added.name, "Security key");
     let [stored] = <[_; 1]>::try_from(visitor.keys().await).expect("one key");
     assert_eq!(stored.record.id, added.id);
@@ -35,7 +36,7 @@ async fn registration_stores_credential_without_raising_level() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let session_state = done(visitor.app.portal.users.load_session_state(&visitor.context).await);
+    let session_state = visitor.app.portal.users.load_session_state(&visitor.context).await.done();
     assert_eq!(session_state.level.number(), 0);
 }
 
@@ -133,10 +134,10 @@ async fn credential_id_is_limited_to_1023_bytes() {
     for (length, fits) in [(1023, true), (1024, false)] {
         let visitor = Visitor::start().await;
         let mut key = Authenticator { id: vec![7; length], ..Authenticator::new(1) };
-        let response = visitor.try_register(&mut key, |_| {}).await;
+        let response = visitor.try_register_with(&mut key, |_| {}).await;
         if fits {
-            done(response);
-            visitor.sign_in(&mut key).await;
+            response.done();
+            visitor.authenticate(&mut key).await;
         } else {
             assert_eq!(key_error(response), KeyResponseError::CredentialIdTooLong);
         }
@@ -182,7 +183,7 @@ async fn well_formed_unrequested_extensions_are_ignored() {
         draft.flags |= EXTENSIONS;
         draft.trailing = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
     };
-    done(visitor.try_register(&mut Authenticator::new(1), add_extension).await);
+    visitor.try_register_with(&mut Authenticator::new(1), add_extension).await.done();
 }
 
 #[tokio::test]
@@ -222,7 +223,7 @@ async fn rsa_keys_of_2048_to_4096_bits_are_registered() {
     for bits in [2048, 3072, 4096] {
         let visitor = Visitor::start().await;
         let key = rsa_key(vec![0xff; bits / 8], &[1, 0, 1]);
-        let registered = visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key = key).await;
+        let registered = visitor.try_register_with(&mut Authenticator::new(1), |draft| draft.public_key = key).await;
         assert!(registered.is_ok(), "{bits}");
     }
 }
@@ -269,7 +270,7 @@ async fn public_key_is_stored_canonically_and_extra_cose_parameters_are_rejected
     ] {
         let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
-        let result = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
+        let result = visitor.try_register_with(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
         assert!(
             matches!(
                 key_error(result),
@@ -282,9 +283,12 @@ async fn public_key_is_stored_canonically_and_extra_cose_parameters_are_rejected
     // The order of COSE key parameters does not matter.
     let visitor = Visitor::start().await;
     let reordered = [&[0xa5][..], &y, &x, &curve, &algorithm, &kind].concat();
-    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key_bytes = Some(reordered)).await);
+    visitor
+        .try_register_with(&mut Authenticator::new(1), |draft| draft.public_key_bytes = Some(reordered))
+        .await
+        .done();
     assert_eq!(visitor.keys().await[0].state.public_key, canonical);
-    visitor.sign_in(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
+    visitor.authenticate(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
 }
 
 /// Uses the maximum number of keys and the maximum size of each field.
@@ -299,7 +303,7 @@ async fn largest_visitor_record_is_under_32_kib() {
         let parsed = postern_core::factor::security_key::RegistrationResponse::parse(&response.to_string())
             .expect("a valid response");
         let name = "\u{1f511}".repeat(40);
-        done(visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await);
+        visitor.app.portal.security_keys.finish_registration(&visitor.context, &parsed, Some(&name)).await.done();
     }
     let record_key = postern_app::users::tables::user(visitor.context.session.user);
     let now = visitor.app.portal.backend.now();
@@ -335,14 +339,14 @@ async fn key_can_be_registered_again_only_after_removal() {
         json!([{ "type": "public-key", "id": data_encoding::BASE64URL_NOPAD.encode(&key.id), "transports": ["usb"] }]);
     assert_eq!(options["publicKey"]["excludeCredentials"], excluded);
     let again = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
-    assert_eq!(refusal(again), Refusal::AlreadyEnrolled);
+    assert_eq!(again.refusal(), Refusal::AlreadyEnrolled);
     assert_eq!(visitor.keys().await.len(), 1);
 
-    visitor.sign_in(&mut key).await;
-    visitor.remove(first).await;
+    visitor.authenticate(&mut key).await;
+    visitor.remove_key(first).await;
     let second = visitor.register(&mut key).await;
     assert_ne!(first, second);
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }
 
 #[tokio::test]
@@ -359,7 +363,7 @@ async fn key_is_named_after_provider_or_form_and_numbered_only_if_name_is_taken(
     let visitor = Visitor::start().await;
     for (seed, (aaguid, transport, name)) in (1..).zip(cases) {
         let mut key = Authenticator { transports: vec![transport], ..Authenticator::new(seed) };
-        assert_eq!(done(visitor.try_register(&mut key, |draft| draft.aaguid = aaguid).await).name, name);
+        assert_eq!(visitor.try_register_with(&mut key, |draft| draft.aaguid = aaguid).await.done().name, name);
     }
 }
 
@@ -377,6 +381,6 @@ async fn visitor_is_limited_to_ten_keys_with_numbered_names() {
 #[tokio::test]
 async fn user_verification_flag_is_stored() {
     let visitor = Visitor::start().await;
-    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.flags &= !VERIFIED).await);
+    visitor.try_register_with(&mut Authenticator::new(1), |draft| draft.flags &= !VERIFIED).await.done();
     assert!(!visitor.keys().await[0].state.verified_at_registration);
 }

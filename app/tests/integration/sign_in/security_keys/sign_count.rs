@@ -3,7 +3,7 @@
 use postern_core::model::Refusal;
 use postern_testing::Authenticator;
 
-use crate::sign_in::security_keys::setup::{Visitor, done, refusal};
+use crate::harness::{ORIGIN, ResultExt, Visitor};
 
 #[tokio::test]
 async fn cloned_key_is_rejected_without_changing_stored_key() {
@@ -11,19 +11,19 @@ async fn cloned_key_is_rejected_without_changing_stored_key() {
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
     let mut copy = key.clone();
-    visitor.sign_in(&mut key).await;
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
+    visitor.authenticate(&mut key).await;
     let before = visitor.keys().await.remove(0);
     assert_eq!(before.state.count, 3);
     let events = visitor.events().await;
     for _ in 0..2 {
         // The clone sends sign counts 2 and 3; neither exceeds the stored count of 3.
-        assert_eq!(refusal(visitor.try_sign_in(&mut copy, |_| {}).await), Refusal::Cloned { factor: id });
+        assert_eq!(visitor.try_authenticate(&mut copy, |_| {}).await.refusal(), Refusal::Cloned { factor: id });
     }
     assert_eq!(visitor.events().await, events + 2, "its owner can see it");
     let after = visitor.keys().await.remove(0);
     assert_eq!((after.state, after.record.last_used_at), (before.state, before.record.last_used_at));
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }
 
 #[tokio::test]
@@ -31,8 +31,8 @@ async fn sign_count_reset_to_zero_is_rejected() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
-    let zero = visitor.try_sign_in(&mut key, |draft| draft.count = 0).await;
-    assert_eq!(refusal(zero), Refusal::Cloned { factor: id });
+    let zero = visitor.try_authenticate(&mut key, |draft| draft.count = 0).await;
+    assert_eq!(zero.refusal(), Refusal::Cloned { factor: id });
 }
 
 #[tokio::test]
@@ -41,7 +41,7 @@ async fn key_without_sign_count_is_accepted_repeatedly() {
     let mut key = Authenticator { increments_counter: false, ..Authenticator::new(1) };
     visitor.register(&mut key).await;
     for _ in 0..3 {
-        visitor.sign_in(&mut key).await;
+        visitor.authenticate(&mut key).await;
     }
     assert_eq!(visitor.keys().await[0].state.count, 0);
 }
@@ -51,10 +51,10 @@ async fn maximum_sign_count_is_accepted_once() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
-    done(visitor.try_sign_in(&mut key, |draft| draft.count = u32::MAX).await);
+    visitor.try_authenticate(&mut key, |draft| draft.count = u32::MAX).await.done();
     let id = visitor.keys().await[0].record.id;
-    let over = visitor.try_sign_in(&mut key, |draft| draft.count = u32::MAX).await;
-    assert_eq!(refusal(over), Refusal::Cloned { factor: id });
+    let over = visitor.try_authenticate(&mut key, |draft| draft.count = u32::MAX).await;
+    assert_eq!(over.refusal(), Refusal::Cloned { factor: id });
 }
 
 #[tokio::test]
@@ -62,10 +62,10 @@ async fn sign_count_is_compared_with_latest_stored_value() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
-    let early = visitor.start_sign_in().await;
-    let late = visitor.start_sign_in().await;
-    let first = key.get(&early, crate::sign_in::security_keys::setup::ORIGIN, |_| {});
-    let second = key.get(&late, crate::sign_in::security_keys::setup::ORIGIN, |_| {});
-    done(visitor.submit_assertion(&second).await);
-    assert_eq!(refusal(visitor.submit_assertion(&first).await), Refusal::Cloned { factor: id });
+    let early = visitor.start_authentication().await;
+    let late = visitor.start_authentication().await;
+    let first = key.get(&early, ORIGIN, |_| {});
+    let second = key.get(&late, ORIGIN, |_| {});
+    visitor.submit_assertion(&second).await.done();
+    assert_eq!(visitor.submit_assertion(&first).await.refusal(), Refusal::Cloned { factor: id });
 }

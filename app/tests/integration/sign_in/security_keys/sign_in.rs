@@ -4,7 +4,8 @@ use postern_core::model::{KeyResponseError, Refusal};
 use postern_testing::{ATTESTED, AssertionDraft, Authenticator, BACKED_UP, BACKUP_ELIGIBLE, EXTENSIONS, PRESENT};
 use serde_json::json;
 
-use crate::sign_in::security_keys::setup::{ORIGIN, TestApp, Visitor, done, key_error, refusal};
+use crate::harness::{ORIGIN, ResultExt, TestApp, Visitor};
+use crate::sign_in::security_keys::setup::key_error;
 
 /// Asserts that sign-in fails with `expected` and leaves the stored credential unchanged if `change` is applied, and
 /// succeeds otherwise.
@@ -13,10 +14,10 @@ async fn assert_rejected(expected: KeyResponseError, change: impl FnOnce(&mut As
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
     let before = visitor.keys().await[0].state.clone();
-    assert_eq!(key_error(visitor.try_sign_in(&mut key, change).await), expected);
+    assert_eq!(key_error(visitor.try_authenticate(&mut key, change).await), expected);
     let after = visitor.keys().await.remove(0);
     assert_eq!((after.state, after.record.last_used_at), (before, None));
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }
 
 #[tokio::test]
@@ -24,7 +25,7 @@ async fn valid_assertion_updates_stored_key() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     let id = visitor.register(&mut key).await;
-    let accepted = visitor.sign_in(&mut key).await;
+    let accepted = visitor.authenticate(&mut key).await;
     assert_eq!((accepted.factor, accepted.confirmed_now), (id, false));
     let stored = visitor.keys().await.remove(0);
     assert_eq!((stored.state.count, stored.state.verified), (2, true));
@@ -40,7 +41,7 @@ async fn allow_credentials_lists_only_current_users_keys() {
     ada.register(&mut keys[0]).await;
     ada.register(&mut keys[1]).await;
     eve.register(&mut Authenticator::new(3)).await;
-    let options = ada.start_sign_in().await["publicKey"].take();
+    let options = ada.start_authentication().await["publicKey"].take();
     assert_eq!((&options["rpId"], &options["userVerification"]), (&json!("door.example.org"), &json!("preferred")));
     let id = |key: &Authenticator| data_encoding::BASE64URL_NOPAD.encode(&key.id);
     let allowed = json!([
@@ -54,7 +55,7 @@ async fn allow_credentials_lists_only_current_users_keys() {
 async fn authentication_without_key_is_rejected() {
     let visitor = Visitor::start().await;
     let result = visitor.app.portal.security_keys.begin_authentication(&visitor.context).await.map(|_| ());
-    assert_eq!(refusal(result), Refusal::NotEnrolled);
+    assert_eq!(result.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -115,7 +116,7 @@ async fn user_handle_must_match_or_be_absent() {
                 response.insert("userHandle".to_owned(), json!(null));
             }
         };
-        done(visitor.try_sign_in(&mut key, omit_user_handle).await);
+        visitor.try_authenticate(&mut key, omit_user_handle).await.done();
     }
 }
 
@@ -136,7 +137,7 @@ async fn trailing_bytes_are_rejected() {
         draft.flags |= EXTENSIONS;
         draft.trailing = vec![0xa0];
     };
-    done(visitor.try_sign_in(&mut key, well_formed).await);
+    visitor.try_authenticate(&mut key, well_formed).await.done();
 }
 
 #[tokio::test]
@@ -151,22 +152,22 @@ async fn backup_eligibility_can_be_gained_but_not_lost() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
     let events = visitor.events().await;
     // Simulates a move to a password manager: synced, and without a sign count.
     key.backup = BACKUP_ELIGIBLE | BACKED_UP;
     key.increments_counter = false;
     key.count = 0;
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
     let stored = visitor.keys().await.remove(0).state;
     assert!(stored.backup_eligible && stored.backed_up);
     assert_eq!(visitor.events().await, events + 2, "it passed, and it became synced");
     // Unlike backup eligibility, the backup state flag may be cleared again.
     key.backup = BACKUP_ELIGIBLE;
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
     assert!(!visitor.keys().await.remove(0).state.backed_up);
     key.backup = 0;
-    assert_eq!(key_error(visitor.try_sign_in(&mut key, |_| {}).await), KeyResponseError::BackupWithdrawn);
+    assert_eq!(key_error(visitor.try_authenticate(&mut key, |_| {}).await), KeyResponseError::BackupWithdrawn);
     assert!(KeyResponseError::BackupWithdrawn.to_string().contains("register it again"));
     assert!(visitor.keys().await.remove(0).state.backup_eligible, "nothing changed by that");
 }
@@ -178,7 +179,7 @@ async fn newly_synced_key_is_accepted_and_recorded_together_or_not_at_all() {
         let mut key = Authenticator::new(1);
         visitor.register(&mut key).await;
         key.backup = BACKUP_ELIGIBLE | BACKED_UP;
-        let answer = key.get(&visitor.start_sign_in().await, ORIGIN, |_| {});
+        let answer = key.get(&visitor.start_authentication().await, ORIGIN, |_| {});
         let before = visitor.app.store.calls();
         visitor.app.store.fail_after(calls);
         let accepted = visitor.submit_assertion(&answer).await.is_ok();
@@ -199,7 +200,7 @@ async fn synced_key_with_lower_sign_count_is_accepted_and_logged() {
     let mut key = Authenticator { backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(1) };
     visitor.register(&mut key).await;
     for count in [900, 3, 0, 0] {
-        done(visitor.try_sign_in(&mut key, |draft| draft.count = count).await);
+        visitor.try_authenticate(&mut key, |draft| draft.count = count).await.done();
     }
     // One enrolment, four verifications, and two counter warnings (3 and the first 0).
     assert_eq!(visitor.events().await, 1 + 4 + 2);
@@ -210,9 +211,9 @@ async fn empty_user_handle_is_treated_as_absent() {
     let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
     visitor.register(&mut key).await;
-    done(visitor.try_sign_in(&mut key, |draft| draft.envelope["response"]["userHandle"] = json!("")).await);
+    visitor.try_authenticate(&mut key, |draft| draft.envelope["response"]["userHandle"] = json!("")).await.done();
     let other = |draft: &mut AssertionDraft| draft.envelope["response"]["userHandle"] = json!("AA");
-    assert_eq!(key_error(visitor.try_sign_in(&mut key, other).await), KeyResponseError::UserHandleMismatch);
+    assert_eq!(key_error(visitor.try_authenticate(&mut key, other).await), KeyResponseError::UserHandleMismatch);
 }
 
 #[tokio::test]
@@ -222,20 +223,20 @@ async fn wrong_key_or_altered_data_fails_signature_check() {
     visitor.register(&mut key).await;
     let mut other = Authenticator { id: key.id.clone(), user_handle: key.user_handle.clone(), ..Authenticator::new(2) };
     other.count = 5;
-    assert_eq!(key_error(visitor.try_sign_in(&mut other, |_| {}).await), KeyResponseError::Signature);
+    assert_eq!(key_error(visitor.try_authenticate(&mut other, |_| {}).await), KeyResponseError::Signature);
     for (member, text) in [("signature", "AAAA"), ("signature", "")] {
         let broken = |draft: &mut AssertionDraft| draft.envelope["response"][member] = json!(text);
-        assert_eq!(key_error(visitor.try_sign_in(&mut key, broken).await), KeyResponseError::Signature);
+        assert_eq!(key_error(visitor.try_authenticate(&mut key, broken).await), KeyResponseError::Signature);
     }
     // Tampers with the sign count after signing.
-    let options = visitor.start_sign_in().await;
+    let options = visitor.start_authentication().await;
     let mut answer = key.get(&options, ORIGIN, |_| {});
     let data = answer["response"]["authenticatorData"].as_str().expect("text").as_bytes();
     let mut data = data_encoding::BASE64URL_NOPAD.decode(data).expect("bytes");
     data[36] += 1;
     answer["response"]["authenticatorData"] = json!(data_encoding::BASE64URL_NOPAD.encode(&data));
     assert_eq!(key_error(visitor.submit_assertion(&answer).await), KeyResponseError::Signature);
-    visitor.sign_in(&mut key).await;
+    visitor.authenticate(&mut key).await;
 }
 
 #[tokio::test]
@@ -264,7 +265,7 @@ async fn user_verification_is_optional_and_stored_per_assertion() {
         let id = visitor.register(&mut key).await;
         for verifies in [true, false, false, true] {
             key.verifies_user = verifies;
-            visitor.sign_in(&mut key).await;
+            visitor.authenticate(&mut key).await;
             let keys = visitor.keys().await;
             let stored = keys.iter().find(|key| key.record.id == id).expect("the key");
             assert_eq!((stored.state.verified, stored.state.verified_at_registration), (verifies, at_registration));
@@ -283,8 +284,8 @@ async fn removed_key_and_other_users_key_are_rejected() {
     let first = ada.register(&mut ada_key).await;
     ada.register(&mut second).await;
     eve.register(&mut eve_key).await;
-    assert_eq!(key_error(ada.try_sign_in(&mut eve_key, |_| {}).await), KeyResponseError::UnknownKey);
-    ada.remove(first).await;
-    assert_eq!(key_error(ada.try_sign_in(&mut ada_key, |_| {}).await), KeyResponseError::UnknownKey);
-    ada.sign_in(&mut second).await;
+    assert_eq!(key_error(ada.try_authenticate(&mut eve_key, |_| {}).await), KeyResponseError::UnknownKey);
+    ada.remove_key(first).await;
+    assert_eq!(key_error(ada.try_authenticate(&mut ada_key, |_| {}).await), KeyResponseError::UnknownKey);
+    ada.authenticate(&mut second).await;
 }
