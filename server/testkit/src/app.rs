@@ -9,10 +9,13 @@ use postern::app::{App, Platform};
 use postern_app::Services;
 use postern_app::factors::FactorModule;
 use postern_config::{Config, ConfigSources, ConnectionLimits};
-use postern_core::port::{Clock as _, Key, LoadedRecord, Store};
+use postern_core::port::{Clock as _, Expect, Key, LoadedRecord, Store, Write};
+use postern_core::seal::Sealer;
+use postern_platform::SystemEntropy;
 use postern_testing::ManualClock;
 use tempfile::TempDir;
 use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::OnceCell;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
@@ -144,7 +147,8 @@ impl TestApp {
         // A test may advance the clock after an email has arrived and before the worker has removed its job. That ends
         // the lease, and the job is delivered again. Two jobs never have the same Message-ID.
         mail.set_behavior(SmtpBehavior::DiscardsDuplicates);
-        let data = tempfile::tempdir().expect("a directory");
+        // In memory if possible, because every commit waits for the disk. The store's tests and commands use a disk.
+        let data = tempfile::tempdir_in("/dev/shm").or_else(|_| tempfile::tempdir()).expect("a directory");
         let mut variables = vec![
             ("POSTERN_ADDRESS".to_owned(), "127.0.0.1:0".to_owned()),
             ("POSTERN_DATA_DIR".to_owned(), data.path().to_string_lossy().into_owned()),
@@ -275,6 +279,29 @@ impl TestApp {
             Backend::Redis(server) => server,
             Backend::Embedded => panic!("this portal uses the embedded store"),
         }
+    }
+
+    /// Gives the portal the OpenID signing keys that all tests share, unless it has some. Generating an RSA key is slow.
+    pub async fn preload_signing_keys(&self) {
+        static KEYS: OnceCell<Vec<u8>> = OnceCell::const_new();
+
+        let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");
+        let now = self.clock.now();
+        let generate = async || {
+            let other = Self::open(Backend::Embedded).await;
+            other.services().admin.rotate_signing_keys(true).await.expect("new keys");
+            let sealed = other.load_record(&key).await.expect("signing keys").value;
+            other.sealer().open(&key, &sealed).expect("the master key").to_vec()
+        };
+
+        let sealed = self.sealer().seal(&key, KEYS.get_or_init(generate).await, &SystemEntropy);
+        let write = Write::new(key, Expect::Absent, sealed, None);
+        let _ = self.running[0].store.write(write, now).await.expect("the store responds");
+    }
+
+    fn sealer(&self) -> Sealer {
+        let masters = self.config().existing_master_keys().expect("a readable key").expect("a master key");
+        Sealer::with_key(&masters[0])
     }
 
     /// Loads an encrypted record through the first instance.

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::{Arc, Mutex, OnceLock, Weak};
 
 use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
@@ -195,16 +195,35 @@ impl Browser {
         let response = self.send(self.with_browser_headers(request, "/")).await;
         // 421 Misdirected Request is not in the OpenAPI document.
         if response.status != 421 {
-            self.openapi_document().await.check(&method, &path, &response);
+            self.assert_documented(&method, &path, &response).await;
         }
         response
     }
 
-    /// Returns the OpenAPI document, fetching it on first use.
+    /// Asserts that a response conforms to its OpenAPI operation.
+    ///
+    /// Fetching a document takes longer than most tests. Settings decide which operations it has, but not their
+    /// responses, so the document of an earlier test serves if it has the operation.
+    pub async fn assert_documented(&mut self, method: &Method, path: &str, response: &TestResponse) {
+        static FETCHED: Mutex<Vec<Arc<OpenApi>>> = Mutex::new(Vec::new());
+
+        let earlier = FETCHED.lock().expect("no panic").iter().find(|it| it.describes(method, path)).cloned();
+        if let Some(document) = earlier {
+            return document.check(method, path, response);
+        }
+
+        let document = self.openapi_document().await;
+        document.check(method, path, response);
+        if document.describes(method, path) {
+            FETCHED.lock().expect("no panic").push(document);
+        }
+    }
+
+    /// Returns this portal's OpenAPI document, fetching it on first use.
     pub async fn openapi_document(&mut self) -> Arc<OpenApi> {
         if self.openapi.get().is_none() {
             let document = self.get("/api/openapi.json").await.expect(200);
-            let _ = self.openapi.set(Arc::new(OpenApi(document)));
+            let _ = self.openapi.set(Arc::new(OpenApi::new(document)));
         }
         Arc::clone(self.openapi.get().expect("it was set"))
     }
@@ -222,8 +241,8 @@ impl Browser {
     }
 }
 
-/// Skips the system's CA certificates, which take longer to load than most tests take to run.
-fn client() -> reqwest::Client {
+/// Returns an HTTP client without the system's CA certificates, which take longer to load than most tests take to run.
+pub fn client() -> reqwest::Client {
     postern_platform::prepare_tls();
     let builder = reqwest::Client::builder().tls_certs_only([]).no_proxy();
     builder.redirect(reqwest::redirect::Policy::none()).build().expect("a client")

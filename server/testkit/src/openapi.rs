@@ -1,7 +1,7 @@
 //! Validates responses against the OpenAPI document, independently of Postern's own code.
 
 use std::collections::{BTreeMap, HashMap};
-use std::sync::{LazyLock, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 
 use jsonschema::Validator;
 use reqwest::Method;
@@ -9,10 +9,21 @@ use serde_json::Value;
 
 use crate::response::TestResponse;
 
-#[derive(Clone)]
-pub struct OpenApi(pub Value);
+pub struct OpenApi {
+    pub document: Value,
+    /// By the schema as the document has it.
+    validators: Mutex<HashMap<Value, Validator>>,
+}
 
 impl OpenApi {
+    pub fn new(document: Value) -> Self {
+        Self { document, validators: Mutex::default() }
+    }
+
+    pub(crate) fn describes(&self, method: &Method, path: &str) -> bool {
+        self.operation(method, path).is_some()
+    }
+
     /// Returns the method, path template and definition of every operation.
     pub fn operations(&self) -> impl Iterator<Item = (Method, &str, &Value)> {
         self.paths().flat_map(|(path, item)| {
@@ -23,12 +34,12 @@ impl OpenApi {
     }
 
     fn paths(&self) -> impl Iterator<Item = (&str, &Value)> {
-        self.0["paths"].as_object().expect("paths").iter().map(|(path, item)| (path.as_str(), item))
+        self.document["paths"].as_object().expect("paths").iter().map(|(path, item)| (path.as_str(), item))
     }
 
     /// Returns the OpenAPI operation that matches a request.
     fn operation(&self, method: &Method, path: &str) -> Option<&Value> {
-        let item = self.0["paths"]
+        let item = self.document["paths"]
             .get(path)
             .or_else(|| self.paths().find(|(pattern, _)| matches_template(pattern, path)).map(|entry| entry.1));
         item?.get(method.as_str().to_ascii_lowercase())
@@ -37,9 +48,9 @@ impl OpenApi {
     /// Resolves `$ref` recursively.
     pub fn schema<'d>(&'d self, schema: &'d Value) -> &'d Value {
         match schema["$ref"].as_str() {
-            Some(reference) => {
-                self.schema(self.0.pointer(&reference[1..]).unwrap_or_else(|| panic!("{reference} cannot be resolved")))
-            }
+            Some(reference) => self.schema(
+                self.document.pointer(&reference[1..]).unwrap_or_else(|| panic!("{reference} cannot be resolved")),
+            ),
             None => schema,
         }
     }
@@ -82,10 +93,10 @@ impl OpenApi {
 
     /// Validates `value` against JSON Schema 2020-12 and returns the first error. Undeclared properties are errors.
     pub fn schema_violation(&self, schema: &Value, value: &Value) -> Option<String> {
-        static VALIDATORS: LazyLock<Mutex<HashMap<Value, Validator>>> = LazyLock::new(Mutex::default);
-        let mut validators = VALIDATORS.lock().unwrap_or_else(PoisonError::into_inner);
-        let validator = validators.entry(self.strict_schema(schema)).or_insert_with_key(|schema| {
-            jsonschema::draft202012::options().should_validate_formats(true).build(schema).expect("a valid schema")
+        let mut validators = self.validators.lock().unwrap_or_else(PoisonError::into_inner);
+        let validator = validators.entry(schema.clone()).or_insert_with_key(|schema| {
+            let options = jsonschema::draft202012::options().should_validate_formats(true);
+            options.build(&self.strict_schema(schema)).expect("a valid schema")
         });
         validator.validate(value).err().map(|error| format!("{}: {error}", error.instance_path()))
     }

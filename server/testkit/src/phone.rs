@@ -27,6 +27,11 @@ impl Phone {
     }
 
     pub fn code_at(&self, unix_secs: u64) -> String {
+        self.codes_from(unix_secs, 1)
+    }
+
+    /// Returns the codes of `steps` consecutive time steps, one on each line.
+    fn codes_from(&self, unix_secs: u64, steps: u64) -> String {
         let algorithm = self.field("algorithm", "SHA1");
         let digits = self.field("digits", "6");
         let period = format!("{}s", self.field("period", "30"));
@@ -36,6 +41,8 @@ impl Phone {
             digits,
             "-s",
             &period,
+            "-w",
+            &(steps - 1).to_string(),
             "--now",
             &format!("@{unix_secs}"),
         ])
@@ -71,7 +78,7 @@ impl Phone {
 
     /// Returns a code that is valid neither now nor at any adjacent time step.
     pub fn wrong_code_at(&self, unix_secs: u64) -> String {
-        let nearby_codes: Vec<String> = (0..7).map(|step| self.code_at(unix_secs + 90 - 30 * step)).collect();
+        let nearby_codes = self.codes_from(unix_secs - 90, 7);
         (271_828..999_999_u32)
             .map(|n| format!("{n:06}"))
             .find(|code| !nearby_codes.contains(code))

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
+use crate::browser::client;
+
 type Labels = BTreeMap<String, String>;
 
 /// An unparsed sample value.
@@ -18,8 +20,7 @@ pub struct Scrape {
 
 impl Scrape {
     pub async fn fetch(address: SocketAddr) -> Self {
-        postern_platform::prepare_tls();
-        let response = reqwest::get(format!("http://{address}/metrics")).await.expect("a response");
+        let response = client().get(format!("http://{address}/metrics")).send().await.expect("a response");
         assert_eq!(response.status(), 200);
         assert_eq!(response.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
         assert!(!response.headers().contains_key("set-cookie"));

@@ -1,5 +1,8 @@
 //! A buffered HTTP response, with assertions and accessors for JSON and HTML bodies.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use reqwest::StatusCode;
 use reqwest::header::{LOCATION, SET_COOKIE};
 use scraper::{ElementRef, Html, Selector};
@@ -80,8 +83,17 @@ impl TestResponse {
         assert!(found.contains(heading), "{found:?}, not {heading:?}");
     }
 
-    pub fn html(&self) -> Html {
-        Html::parse_document(&self.body)
+    pub fn html(&self) -> Rc<Html> {
+        thread_local! {
+            /// The last body and its tree, since tests ask many things of one page. A field would not be `Send`.
+            static LAST: RefCell<Option<(String, Rc<Html>)>> = const { RefCell::new(None) };
+        }
+
+        LAST.with_borrow_mut(|last| {
+            last.take_if(|(body, _)| *body != self.body);
+            let (_, html) = last.get_or_insert_with(|| (self.body.clone(), Rc::new(Html::parse_document(&self.body))));
+            Rc::clone(html)
+        })
     }
 
     /// Returns the visible text with whitespace collapsed.

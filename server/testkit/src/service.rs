@@ -156,7 +156,7 @@ impl Service {
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
         let response = self.http.send(request).await;
         assert_eq!(response.cookies().len(), 0, "programs get no cookies: {response:?}");
-        self.http.openapi_document().await.check(&method, &path, &response);
+        self.http.assert_documented(&method, &path, &response).await;
         response
     }
 

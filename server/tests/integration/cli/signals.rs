@@ -4,7 +4,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use postern_platform::process::current_user_name;
-use reqwest::{Client, Method};
+use reqwest::Method;
 use testkit::browser::Browser;
 use testkit::process::{MASTER_KEY, Process};
 use testkit::smtp::SmtpServer;
@@ -204,8 +204,7 @@ async fn slow_blocked_log_output_does_not_block_requests() {
     // Stdout and stderr are piped but never read, so writes eventually block.
     let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let mut running = KillOnDrop(child.expect("the binary is built"));
-    postern_platform::prepare_tls();
-    let client = Client::new();
+    let client = testkit::browser::client();
     let url = format!("http://{}/healthz", process.address);
     while client.get(&url).send().await.is_err() {
         tokio::time::sleep(Duration::from_millis(20)).await;

@@ -31,8 +31,7 @@ async fn result_starts_on_the_port_of_a_localhost_origin_and_is_closed() {
     assert_eq!(settings.features.walkthrough, Availability::Off);
 
     installation.process.start_again();
-    postern_platform::prepare_tls();
-    let client = reqwest::Client::builder().no_proxy().build().expect("a client");
+    let client = testkit::browser::client();
     for (path, status) in [("/sign-in", 200), ("/try", 404), ("/outbox", 404)] {
         assert_eq!(client.get(format!("{origin}{path}")).send().await.expect("a response").status(), status, "{path}");
     }

@@ -94,7 +94,7 @@ pub async fn call(app: &TestApp, token: &str, method: &Method, path: &str, body:
     let path = format!("/api/v1/admin{path}");
     let request = client.request(method.clone(), &path).bearer_auth(token);
     let response = client.send(if body.is_null() { request } else { request.json(body) }).await;
-    client.openapi_document().await.check(method, path.split('?').next().unwrap_or_default(), &response);
+    client.assert_documented(method, path.split('?').next().unwrap_or_default(), &response).await;
     response
 }
 
@@ -154,7 +154,7 @@ async fn api_routes_allow_exactly_their_roles() {
         }
 
         let document = browser.openapi_document().await;
-        let paths = document.0["paths"].as_object().expect("paths");
+        let paths = document.document["paths"].as_object().expect("paths");
         let operations = paths.iter().flat_map(|(path, item)| {
             let operations = item.as_object().into_iter().flatten();
             let with_token =

@@ -59,7 +59,7 @@ impl Operator {
         let request = request.header("x-forwarded-for", self.ip);
         let request = if body.is_null() { request } else { request.json(body) };
         let response = self.http.send(request).await;
-        self.http.openapi_document().await.check(&method, &path, &response);
+        self.http.assert_documented(&method, &path, &response).await;
         assert!(response.cookies().is_empty(), "{response:?}");
         assert_eq!(response.header("cache-control"), Some("no-store"));
         response
@@ -130,7 +130,7 @@ on_each_store! {
             operator.call(method, path, &json!({ "level": "off" })).await.problem(404, "not-found");
         }
         let description = operator.http.openapi_document().await;
-        assert!(!description.0.to_string().contains("/admin/logging"), "OpenAPI omits the status routes");
+        assert!(!description.document.to_string().contains("/admin/logging"), "OpenAPI omits the status routes");
     }
 
     async fn valid_log_filter_is_applied_and_invalid_one_rejected(backend: Backend) {
@@ -223,8 +223,8 @@ async fn enabled_admin_routes_appear_in_openapi_document() {
             "{path}"
         );
     }
-    assert_eq!(description.0["components"]["securitySchemes"]["operator"]["scheme"], "basic");
-    assert!(description.0["tags"].as_array().expect("tags").iter().any(|tag| tag["name"] == "Operators"));
+    assert_eq!(description.document["components"]["securitySchemes"]["operator"]["scheme"], "basic");
+    assert!(description.document["tags"].as_array().expect("tags").iter().any(|tag| tag["name"] == "Operators"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

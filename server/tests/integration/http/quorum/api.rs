@@ -80,7 +80,7 @@ impl Custodian {
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
         let response = self.http.send(request).await;
         assert!(response.cookies().is_empty(), "unexpected cookie: {response:?}");
-        self.http.openapi_document().await.check(&method, &path, &response);
+        self.http.assert_documented(&method, &path, &response).await;
         response
     }
 

@@ -46,7 +46,7 @@ impl VaultClient {
         let request = if body.is_null() { request } else { request.json(&body) };
         let response = self.http.send(request).await;
         assert!(response.cookies().is_empty(), "unexpected cookie: {response:?}");
-        self.http.openapi_document().await.check(&method, TOTPS, &response);
+        self.http.assert_documented(&method, TOTPS, &response).await;
         response
     }
 
@@ -126,7 +126,7 @@ on_each_store! {
                 let rejected = http.send(request).await;
                 let problem = rejected.problem(400, "bad-setting");
                 assert!(problem["detail"].as_str().expect("text").starts_with("X-User-Hash"), "{hashes:?}: {problem}");
-                http.openapi_document().await.check(&method, TOTPS, &rejected);
+                http.assert_documented(&method, TOTPS, &rejected).await;
             }
         }
         let mut longest = VaultClient::new(&app, &"~".repeat(128));

@@ -24,7 +24,7 @@ async fn feature_that_is_off_has_no_routes_links_or_documentation() {
     assert_eq!(browser.get("/totp").await.status, 200, "accounts still enrol factors");
     assert_eq!(browser.get("/api/v1/security-keys/vault-ids").await.status, 405, "only a key can have this path");
     let document = browser.openapi_document().await;
-    for path in document.0["paths"].as_object().expect("paths").keys() {
+    for path in document.document["paths"].as_object().expect("paths").keys() {
         assert!(!["/vault", "/quorum", "/mfa/"].iter().any(|name| path.contains(name)), "{path}");
     }
 }

@@ -18,7 +18,7 @@ const PAGES: [&str; 1] = ["/api/docs"];
 type Routes = BTreeSet<(String, String)>;
 
 async fn description() -> OpenApi {
-    OpenApi(new_portal().await.browser().await.get("/api/openapi.json").await.expect(200))
+    OpenApi::new(new_portal().await.browser().await.get("/api/openapi.json").await.expect(200))
 }
 
 async fn new_portal() -> TestPortal {
@@ -71,7 +71,7 @@ async fn undocumented_route_is_detected() {
 #[tokio::test]
 async fn schema_validation_rejects_invalid_responses() {
     let description = description().await;
-    let schema = &description.0["components"]["schemas"]["Session"];
+    let schema = &description.document["components"]["schemas"]["Session"];
     let factor = json!({ "kind": "totp", "id": "A".repeat(22), "name": "App", "created_at": "2001-09-09T01:46:40Z", "last_used_at": null });
     let valid = json!({ "created_at": "2001-09-09T01:46:40Z", "expires_at": "2001-09-09T01:46:40Z", "level": 2, "factors": [factor] });
     assert_eq!(description.schema_violation(schema, &valid), None);
@@ -101,8 +101,9 @@ async fn schema_validation_rejects_invalid_responses() {
 #[tokio::test]
 async fn every_operation_has_id_summary_tag_and_responses() {
     let description = description().await;
-    let tags: Vec<&Value> = description.0["tags"].as_array().expect("tags").iter().map(|tag| &tag["name"]).collect();
-    let schemes = description.0["components"]["securitySchemes"].as_object().expect("schemes");
+    let tags: Vec<&Value> =
+        description.document["tags"].as_array().expect("tags").iter().map(|tag| &tag["name"]).collect();
+    let schemes = description.document["components"]["securitySchemes"].as_object().expect("schemes");
     let mut ids = BTreeSet::new();
     let mut used_tags = BTreeSet::new();
     for (method, path, operation) in description.operations() {
@@ -146,8 +147,8 @@ async fn every_operation_has_id_summary_tag_and_responses() {
 async fn all_refs_resolve_and_all_schemas_are_used() {
     let description = description().await;
     let mut referenced = BTreeSet::new();
-    collect_refs(&description, &description.0["paths"], &mut referenced);
-    let schemas = description.0["components"]["schemas"].as_object().expect("schemas");
+    collect_refs(&description, &description.document["paths"], &mut referenced);
+    let schemas = description.document["components"]["schemas"].as_object().expect("schemas");
     for (name, schema) in schemas {
         assert!(referenced.contains(&format!("#/components/schemas/{name}")), "unused schema {name}");
         let members = description.properties(schema);
@@ -246,7 +247,7 @@ async fn openapi_document_is_public_and_has_correct_metadata() {
 
 #[tokio::test]
 async fn openapi_document_matches_snapshot() {
-    let OpenApi(mut document) = description().await;
+    let mut document = description().await.document;
     document["servers"].take();
     document.sort_all_objects();
     insta::with_settings!({ prepend_module_to_snapshot => false, omit_expression => true }, {

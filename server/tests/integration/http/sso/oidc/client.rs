@@ -204,6 +204,11 @@ impl Client {
     }
 
     pub async fn register(app: &TestApp, fields: ApplicationFields) -> Self {
+        app.preload_signing_keys().await;
+        Self::register_without_signing_keys(app, fields).await
+    }
+
+    pub async fn register_without_signing_keys(app: &TestApp, fields: ApplicationFields) -> Self {
         let ApplicationCredentials { id, client_secret, .. } =
             app.services().admin.register_application(&fields).await.expect("valid settings");
         let secret = client_secret.as_ref().map_or("", |secret| secret.expose());

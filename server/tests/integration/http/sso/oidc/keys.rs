@@ -2,7 +2,7 @@
 
 use postern_app::applications::ApplicationFields;
 use serde_json::Value;
-use testkit::account::forms;
+use testkit::account::{ADA, forms, signed_in};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::on_each_store;
@@ -10,7 +10,7 @@ use testkit::process::Process;
 
 use super::client::{
     ALL_SCOPES, CALLBACK, Client, DAY, JWKS, LOGOUT, LogoutReceiver, PKCE, REVOKE, SILENT, TOKEN, USERINFO, VERIFIER,
-    decode, navigate, portal, portal_on, settings, text, url, verify,
+    decode, navigate, portal, settings, text, url, verify,
 };
 use crate::http::demo::walkthrough::verify_email;
 
@@ -34,7 +34,7 @@ async fn application_can_choose_es256() {
 #[tokio::test(flavor = "multi_thread")]
 async fn instances_share_their_keys_and_keep_them_across_a_restart() {
     let mut app = TestApp::open(Backend::redis()).await;
-    let first = Client::register(&app, settings("Wiki")).await;
+    let first = Client::register_without_signing_keys(&app, settings("Wiki")).await;
     let second = first.at(app.spawn_process());
     let (jwks, other) = tokio::join!(first.get(JWKS), second.get(JWKS));
     assert_eq!(jwks, other, "both have generated keys at once");
@@ -80,7 +80,9 @@ async fn dropping_old_keys_withdraws_them_at_once() {
 
 on_each_store! {
     async fn store_contains_no_token_secret_or_key(backend: Backend) {
-        let (app, client, mut browser) = portal_on(backend).await;
+        let app = TestApp::open(backend).await;
+        let client = Client::register_without_signing_keys(&app, settings("Wiki")).await;
+        let mut browser = signed_in(&app, ADA).await;
         let code = client.code(&mut browser, &[ALL_SCOPES]).await;
         let tokens = client.accept(&client.redeem(&code, &[]).await).await;
         let mut secrets = vec![client.secret.clone().into_bytes()];
