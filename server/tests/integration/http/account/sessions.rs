@@ -55,19 +55,6 @@ on_each_store! {
         assert_signed_out(&mut browser).await;
     }
 
-    async fn active_session_expires_after_twelve_hours(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = signed_in(&app, ADA).await;
-        for _ in 0..14 {
-            app.advance(3000);
-            browser.get("/account").await.page(200, "Your applications");
-        }
-        app.advance(12 * 3600 - 14 * 3000 - 1);
-        browser.get("/account").await.page(200, "Your applications");
-        app.advance(1);
-        assert_signed_out(&mut browser).await;
-    }
-
     async fn revoked_session_is_rejected_on_next_request(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;

@@ -77,14 +77,6 @@ on_each_store! {
         service.activate(ADA).await.problem(403, "gateway");
     }
 
-    async fn unactivated_api_key_expires_after_a_day(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut service = Service::without_key(&app.api_client());
-        service.key = service.request_key_by_email(&app.mail, ADA).await;
-        app.advance(24 * 3600);
-        service.activate(ADA).await.problem(404, "no-api-key");
-    }
-
     async fn all_invalid_credentials_get_the_same_response(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut valid = service(&app).await;

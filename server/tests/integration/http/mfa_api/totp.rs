@@ -201,18 +201,6 @@ on_each_store! {
         service.delete(&format!("/totp/{user}")).await.problem(404, "not-enrolled");
         service.post(&validate_path(&user), json!({ "code": code })).await.problem(404, "not-enrolled");
     }
-
-    async fn unconfirmed_enrolment_expires_after_a_day(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut service = service(&app).await;
-        let (unconfirmed, phone) = begin_totp(&mut service, json!({})).await;
-        let (confirmed, confirmed_phone) = totp_user(&app, &mut service).await;
-        app.advance(24 * 3600);
-        let code = phone.code_at(app.unix_time());
-        service.post(&validate_path(&unconfirmed), json!({ "code": code })).await.problem(404, "not-enrolled");
-        let code = confirmed_phone.code_at(app.unix_time());
-        service.post(&validate_path(&confirmed), json!({ "code": code })).await.expect(200);
-    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

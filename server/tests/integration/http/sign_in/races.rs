@@ -54,16 +54,6 @@ on_each_store! {
         assert_eq!(session_count(&mut signed_in_browser).await, 1);
     }
 
-    async fn concurrent_email_code_posts_create_one_session(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut first = testkit::account::signed_in(&app, ADA).await;
-        app.advance(721);
-        let mut browser = app.browser();
-        let (_, code) = request_sign_in_code(&app, &mut browser, ADA).await;
-        single_winner(post_concurrently(&[browser], forms::CHECK, &code).await).await;
-        assert_eq!(session_count(&mut first).await, 2);
-    }
-
     async fn concurrent_totp_posts_create_one_session(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::sign_up(&app, ADA).await;

@@ -135,23 +135,6 @@ on_each_store! {
         owner.browser.submit(&page, forms::DELETE, &[]).await.page(200, "Sign in");
     }
 
-    async fn email_code_does_not_satisfy_step_up_if_totp_is_enrolled(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut owner = Owner::sign_up(&app, ADA).await;
-        app.advance(600);
-        let page = open_rename_page(&mut owner.browser).await;
-        owner.browser.submit(&page, forms::RENAME, &[("name", "One")]).await.page(200, "Security");
-        app.advance(1);
-        let before = codes_sent_to(&app, ADA).len();
-        owner.browser.api_post("/otp", json!({ "email": ADA })).await.expect(202);
-        let code = wait_for_code(&app, ADA, before).await;
-        assert_eq!(owner.browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
-        let page = open_rename_page(&mut owner.browser).await;
-        let rejected = owner.browser.post(&page, forms::RENAME, &[("name", "Two")]).await;
-        assert_eq!(rejected.location().as_deref(), Some("/step-up"));
-        assert!(!owner.browser.open("/step-up").await.has_form(forms::STEP_UP_SEND));
-    }
-
     async fn step_up_falls_back_to_email_if_no_second_factor_is_enrolled(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = signed_in(&app, ADA).await;

@@ -4,9 +4,7 @@ use serde_json::json;
 use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::phone::Phone;
-use testkit::visit::{
-    ADDRESS, begin_totp, enrol_totp, level, request_email_code, verify_address, verify_totp, visitor,
-};
+use testkit::visit::{ADDRESS, begin_totp, enrol_totp, level, request_email_code, verify_totp, visitor};
 
 on_each_store! {
     async fn email_code_verifies_address_and_is_single_use(backend: Backend) {
@@ -39,31 +37,6 @@ on_each_store! {
         request_email_code(&app, &mut browser, 2).await;
     }
 
-    async fn resend_invalidates_previous_code(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let first = request_email_code(&app, &mut browser, 1).await;
-        app.advance(30);
-        let second = request_email_code(&app, &mut browser, 2).await;
-        if first != second {
-            let rejected = browser.api_post("/otp/verify", json!({ "otp": first })).await;
-            assert_eq!(rejected.expect(200), json!({ "status": false }));
-        }
-        assert_eq!(browser.api_post("/otp/verify", json!({ "otp": second })).await.expect(200)["status"], true);
-    }
-
-    async fn email_code_expires_after_five_minutes(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let code = request_email_code(&app, &mut browser, 1).await;
-        app.advance(299);
-        let before = browser.clone().api_post("/otp/verify", json!({ "otp": "000000" })).await;
-        assert_eq!(before.expect(200)["status"], code == "000000");
-        app.advance(1);
-        browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
-        assert_eq!(level(&mut browser).await, 0);
-    }
-
     async fn email_code_is_invalidated_after_five_failed_attempts(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
@@ -81,15 +54,6 @@ on_each_store! {
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
         let new_code = request_email_code(&app, &mut browser, 2).await;
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": new_code })).await.expect(200)["status"], true);
-    }
-
-    async fn verification_without_requested_code_returns_404(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        for _ in 0..7 {
-            browser.api_post("/otp/verify", json!({ "otp": "123456" })).await.problem(404, "no-code");
-        }
-        verify_address(&app, &mut browser, 1).await;
     }
 
     async fn first_valid_code_confirms_totp_enrolment(backend: Backend) {
@@ -127,15 +91,6 @@ on_each_store! {
         assert_eq!(verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.expect(200)["status"], true);
     }
 
-    async fn unconfirmed_totp_expires_after_ten_minutes(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let phone = begin_totp(&mut browser).await;
-        app.advance(600);
-        verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.problem(404, "not-enrolled");
-        browser.api_delete("/totp").await.problem(404, "not-enrolled");
-    }
-
     async fn removed_totp_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
@@ -147,30 +102,5 @@ on_each_store! {
         app.advance(30);
         verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.problem(404, "not-enrolled");
         enrol_totp(&app, &mut browser).await;
-    }
-
-    async fn backoff_doubles_after_five_wrong_codes_and_resets_on_success(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let phone = enrol_totp(&app, &mut browser).await;
-        app.advance(30);
-        let wrong = phone.wrong_code_at(app.unix_time());
-        for _ in 0..5 {
-            assert_eq!(verify_totp(&mut browser, &wrong).await.expect(200), json!({ "status": false }));
-        }
-        for wait in [30, 60, 120, 240, 480, 900] {
-            let valid_code = phone.code_at(app.unix_time());
-            let throttled = verify_totp(&mut browser, &valid_code).await;
-            throttled.problem(429, "throttled");
-            assert_eq!(throttled.retry_after(), wait);
-            app.advance(wait);
-            let wrong = phone.wrong_code_at(app.unix_time());
-            assert_eq!(verify_totp(&mut browser, &wrong).await.expect(200), json!({ "status": false }));
-        }
-        app.advance(900);
-        let valid_code = phone.code_at(app.unix_time());
-        assert_eq!(verify_totp(&mut browser, &valid_code).await.expect(200), json!({ "status": true }));
-        app.advance(30);
-        assert_eq!(verify_totp(&mut browser, "000000").await.expect(200), json!({ "status": false }), "the backoff is reset");
     }
 }

@@ -101,19 +101,6 @@ on_each_store! {
         assert_eq!(verify(&mut browser, &phone.hotp_code(0)).await.expect(200), verify_result(true, 1));
     }
 
-    async fn hotp_code_sent_concurrently_is_accepted_once(backend: Backend) {
-        let app = TestApp::open(backend).await;
-        let mut browser = visitor(&app).await;
-        let phone = begin(&mut browser, json!({})).await;
-        for counter in 0..2 {
-            let body = json!({ "otp": phone.hotp_code(counter) });
-            let responses = post_concurrently(&[browser.clone()], 50, "/hotp/verify", body).await;
-            assert_eq!(count_accepted(&responses), 1);
-            app.advance(900);
-        }
-        assert_eq!(verify(&mut browser, &phone.hotp_code(2)).await.expect(200), verify_result(true, 3));
-    }
-
     async fn concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;

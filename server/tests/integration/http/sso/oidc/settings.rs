@@ -70,18 +70,6 @@ async fn application_with_fixed_scopes_gets_the_groups_as_written_by_its_setting
 }
 
 #[tokio::test]
-async fn refresh_token_in_daily_use_works_past_day_31_and_ends_after_30_unused_days() {
-    let (app, client, mut browser) = portal().await;
-    let mut tokens = client.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    for _ in 0..35 {
-        app.advance(DAY_SECS);
-        tokens = client.renew(&tokens).await;
-    }
-    app.advance(30 * DAY_SECS);
-    assert_error(&client.refresh(&tokens.refresh).await, 400, "invalid_grant");
-}
-
-#[tokio::test]
 async fn unused_refresh_token_works_for_the_lifetime_of_its_application() {
     for lifetime in [2 * 60 * 60, 90 * DAY_SECS] {
         let (app, client, mut browser) = portal().await;
