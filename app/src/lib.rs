@@ -58,6 +58,7 @@ pub mod audit;
 pub mod backend;
 pub mod branding;
 pub mod clients;
+pub mod deletion;
 pub mod directory;
 pub mod email;
 pub mod factors;

@@ -7,7 +7,6 @@ use postern_core::model::Language;
 fn all_pages() -> Vec<(String, String)> {
     let mut samples = crate::ui::samples::Samples::default();
     crate::account::samples(&mut samples);
-    crate::account::invitation_samples(&mut samples);
     crate::admin::samples(&mut samples);
     crate::clients::samples(&mut samples);
     crate::factors::email::samples(&mut samples);
@@ -16,7 +15,6 @@ fn all_pages() -> Vec<(String, String)> {
     crate::factors::totp::samples(&mut samples);
     crate::factors::webauthn::samples(&mut samples);
     crate::gate::samples(&mut samples);
-    crate::hardware_tokens::samples(&mut samples);
     crate::oidc::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     crate::sample_company::samples(&mut samples);

@@ -2,12 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::account::{AccountDeletion, Accounts, Reports};
+use crate::account::{Accounts, Reports};
 use crate::admin::{AdminService, Operator};
 use crate::applications::{Monitor, Registry};
 use crate::audit::{ActorKind, AuditLog};
 use crate::backend::{Adapters, Backend, Settings};
 use crate::clients::Clients;
+use crate::deletion::AccountDeletion;
 use crate::directory::DirectorySync;
 use crate::email::EmailQueue;
 use crate::factors::email::EmailCodes;
@@ -25,7 +26,7 @@ use crate::session::{Notes, Submissions};
 use crate::setup::Setup;
 use crate::sign_in::SignIn;
 use crate::upkeep::Upkeep;
-use crate::users::{ActivityLog, FactorMethod, People, UserRepository, Users};
+use crate::users::{ActivityLog, ApiKeys, FactorMethod, People, UserRepository, Users};
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::FactorStrength;
@@ -120,19 +121,20 @@ impl Services {
             monitor.clone(),
         );
         let hardware_tokens = HardwareTokens::new(backend.clone(), users.clone());
-        let deletion = AccountDeletion { users: users.clone(), clients: clients.clone() };
+        let api_keys: Arc<dyn ApiKeys> = Arc::new(clients.clone());
+        let deletion = AccountDeletion { users: users.clone(), api_keys: api_keys.clone() };
         let upkeep = Upkeep {
             backend: backend.clone(),
             users: users.clone(),
             repository: repository.clone(),
             people: people.clone(),
             audit: audit.clone(),
-            clients: clients.clone(),
+            api_keys: api_keys.clone(),
             provider: oidc.clone(),
             monitor: monitor.clone(),
             deletion: deletion.clone(),
         };
-        let admin = admin_service(&upkeep, &emails, &email_codes, &hardware_tokens, &registry);
+        let admin = admin_service(&upkeep, &emails, &hardware_tokens, &registry);
         let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
         let maintenance =
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
@@ -168,7 +170,7 @@ impl Services {
                 oidc.clone(),
                 registry.clone(),
             ),
-            reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), clients.clone()),
+            reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), api_keys),
             demo: Demo::new(backend.clone(), repository.clone()),
             certificates: Certificates::new(backend.clone()),
             directory: admin.directory.clone(),
@@ -231,16 +233,14 @@ impl Services {
 fn admin_service(
     upkeep: &Upkeep,
     emails: &EmailQueue,
-    email_codes: &EmailCodes,
     hardware_tokens: &HardwareTokens,
     registry: &Registry,
 ) -> AdminService {
-    let Upkeep { backend, users, repository, people, audit, clients, provider, monitor, deletion } = upkeep.clone();
+    let Upkeep { backend, users, repository, people, audit, api_keys, provider, monitor, deletion } = upkeep.clone();
     AdminService {
         activity: ActivityLog::new(backend.clone()),
         directory: DirectorySync::new(backend.clone()),
         emails: emails.clone(),
-        email_codes: email_codes.clone(),
         hardware_tokens: hardware_tokens.clone(),
         registry: registry.clone(),
         upkeep: upkeep.clone(),
@@ -252,7 +252,7 @@ fn admin_service(
         audit,
         monitor,
         provider,
-        clients,
+        api_keys,
         deletion,
     }
 }

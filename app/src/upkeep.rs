@@ -8,13 +8,13 @@ use postern_core::metrics;
 use postern_core::model::{ChangeNumber, Timestamp, UserId};
 use postern_core::port::{Expect, Lane};
 
-use crate::account::{AccountDeletion, DeletionReason};
 use crate::applications::Monitor;
 use crate::audit::{Action, Actor, AuditEvent, AuditLog, Subject};
 use crate::backend::Backend;
-use crate::clients::{Clients, Suspension};
+use crate::deletion::{AccountDeletion, DeletionReason};
 use crate::oidc::Provider;
 use crate::users::records::FollowUp;
+use crate::users::{ApiKeys, Suspension};
 use crate::users::{People, UserRepository, Users, address_of, last_written, tables};
 
 /// How long a follow-up is hidden from other workers. It can be repeated, so a slow one may run twice.
@@ -28,7 +28,7 @@ pub struct Upkeep {
     pub(crate) repository: UserRepository,
     pub(crate) people: People,
     pub(crate) audit: AuditLog,
-    pub(crate) clients: Clients,
+    pub(crate) api_keys: Arc<dyn ApiKeys>,
     pub(crate) provider: Provider,
     pub(crate) monitor: Monitor,
     pub(crate) deletion: AccountDeletion,
@@ -89,7 +89,7 @@ impl Upkeep {
     async fn suspend_api_keys(&self, id: UserId, since: ChangeNumber) -> Result<(), InternalError> {
         let mut tx = self.backend.begin();
         while let Some(user) = tx.get(&tables::user(id)).await? {
-            self.clients.suspend_keys(&mut tx, id, &user, Suspension::Reported(since)).await?;
+            self.api_keys.suspend_keys(&mut tx, id, &user, Suspension::Reported(since)).await?;
             if tx.commit().await?.is_done() {
                 break;
             }

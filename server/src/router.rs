@@ -14,9 +14,7 @@ use postern_app::ui::factor::FactorCatalog;
 use postern_app::ui::path::Page;
 use postern_app::ui::{Routes, Site, SiteData};
 use postern_app::vault::{self, Vaults};
-use postern_app::{
-    Services, account, admin, clients, hardware_tokens, oidc, reference, sample_company, setup, sign_in, walkthrough,
-};
+use postern_app::{Services, account, admin, clients, oidc, reference, sample_company, setup, sign_in, walkthrough};
 use postern_config::{Config, FrontPage};
 use postern_core::rules::features::Availability;
 use postern_edge::network::Proxies;
@@ -63,7 +61,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
             services.radius.clone(),
         ),
         account::invitation_routes(services.accounts.clone(), services.sign_in.clone()),
-        hardware_tokens::routes(services.hardware_tokens.clone()),
+        account::hardware_token_routes(services.hardware_tokens.clone()),
         gate::routes(services.gate.clone()),
         oidc::routes(services.oidc.clone()),
         admin::routes(&services.admin, Arc::clone(&dependencies.process)),

@@ -1,7 +1,6 @@
 //! Account self-service: creation from an anonymous session, management, and reporting unauthorised changes.
 
 mod api;
-mod deletion;
 mod export;
 mod from_session;
 mod pages;
@@ -15,16 +14,12 @@ use crate::radius::Radius;
 use crate::session::Notes;
 use crate::ui::Routes;
 
-pub(crate) use deletion::{AccountDeletion, DeletionReason};
 pub use export::Export;
 pub use from_session::ClaimableFactor;
-pub(crate) use pages::activity::{describe_activity, is_suspicious};
+pub use pages::confirm_token::routes as hardware_token_routes;
 pub use pages::invitation::routes as invitation_routes;
 #[cfg(test)]
-pub(crate) use pages::invitation::samples as invitation_samples;
-#[cfg(test)]
 pub(crate) use pages::samples::samples;
-pub(crate) use pages::security::devices::{device_heading, device_icon};
 pub use reports::{ReportLinkDetails, Reports, RestoreRequirement};
 pub use service::Accounts;
 pub use suggestion::Suggestion;

@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use crate::audit::{Action, Actor, AuditLog};
 use crate::backend::Backend;
-use crate::clients::{Clients, Suspension};
 use crate::email::{AccountChange, ReportEffects, ReportTicket, report_link};
 use crate::i18n;
+use crate::users::{ApiKeys, Suspension};
 use crate::users::{UserEdit, UserRepository, Users};
 use postern_core::assurance;
 use postern_core::engine::Result;
@@ -42,7 +42,7 @@ pub struct Reports {
     pub(super) users: Users,
     repository: UserRepository,
     audit: AuditLog,
-    clients: Clients,
+    api_keys: Arc<dyn ApiKeys>,
 }
 
 impl Reports {
@@ -51,9 +51,9 @@ impl Reports {
         users: Users,
         repository: UserRepository,
         audit: AuditLog,
-        clients: Clients,
+        api_keys: Arc<dyn ApiKeys>,
     ) -> Self {
-        Self { backend, users, repository, audit, clients }
+        Self { backend, users, repository, audit, api_keys }
     }
 
     /// Decrypts a link token, checks its expiry and loads its account.
@@ -92,7 +92,7 @@ impl Reports {
             let effects = ticket.effects(&edit.user, self.backend.settings.session_timeouts, tx.now)?;
             let since = ticket.first_reportable_change(&edit.user);
             assurance::report(&mut edit.user, ticket.scope.address, since, tx.now);
-            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
+            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Reported(since)).await?;
             self.record_report(&mut edit, context, &ticket, &effects)?;
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {

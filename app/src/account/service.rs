@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
-use super::deletion::{AccountDeletion, DeletionReason};
 use crate::applications::{ApplicationVerdict, Principal, Registry};
 use crate::audit::Action;
 use crate::backend::Backend;
+use crate::deletion::{AccountDeletion, DeletionReason};
 use crate::directory::proposed_address;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, SendReceipt};

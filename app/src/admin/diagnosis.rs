@@ -260,7 +260,7 @@ impl AdminService {
         let now = self.backend.now();
         let store = &self.backend.store;
         let mut works_in_new_browser = true;
-        for (limit, key, window) in self.email_codes.sign_in_limits(address, network, now).await? {
+        for (limit, key, window) in self.users.sign_in_limits(address, network, now).await? {
             if let Some(until) = store.full_until(&key, &window, now).await? {
                 works_in_new_browser &= !matches!(limit, SendLimit::Address | SendLimit::Portal);
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
@@ -281,7 +281,7 @@ impl AdminService {
         {
             reasons.push(Reason::TooManySessions { until: until.rfc3339() });
         }
-        let guesses = store.throttle_state(&self.email_codes.failures_key(address), now).await?;
+        let guesses = store.throttle_state(&self.users.code_failures_key(address), now).await?;
         if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
@@ -368,8 +368,12 @@ mod tests {
 
     #[test]
     fn corrupt_factor_is_reported_and_a_corrupt_app_also_breaks_the_second_step() {
-        let methods = crate::factors::built_in(1).methods();
-        let supported = Factors::new(methods.into_iter().map(|method| method as Arc<dyn Factor>));
+        let factors: [Arc<dyn Factor>; 3] = [
+            Arc::new(security_key::SecurityKey),
+            Arc::new(recovery_codes::RecoveryCodes),
+            Arc::new(totp::Totp { skew: 1 }),
+        ];
+        let supported = Factors::new(factors);
         for (kind, has_second_step) in [(security_key::KIND, true), (recovery_codes::KIND, true), (totp::KIND, false)] {
             let state = FactorState::new(Vec::new());
             let mut user = User::default();

@@ -7,14 +7,12 @@ use std::sync::Arc;
 use super::error::{AdminRefusal, Result};
 use super::operator::Operator;
 use super::views::IssuedRecoveryLink;
-use crate::account::{AccountDeletion, DeletionReason};
 use crate::applications::{Monitor, Registry};
 use crate::audit::{Action, AuditEvent, AuditLog};
 use crate::backend::Backend;
-use crate::clients::{Clients, Suspension};
+use crate::deletion::{AccountDeletion, DeletionReason};
 use crate::directory::DirectorySync;
 use crate::email::{AccountChange, EmailQueue};
-use crate::factors::email::EmailCodes;
 use crate::hardware_tokens::HardwareTokens;
 use crate::oidc::Provider;
 use crate::radius;
@@ -24,6 +22,7 @@ use crate::users::{
     ActivityLog, FoundAccount, People, RECOVER, UserEdit, UserRepository, Users, address_of, checked_display_name,
     has_address, is_valid_invitation, set_address, tables,
 };
+use crate::users::{ApiKeys, Suspension};
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
@@ -48,12 +47,11 @@ pub struct AdminService {
     pub(crate) activity: ActivityLog,
     pub(crate) audit: AuditLog,
     pub(crate) emails: EmailQueue,
-    pub(crate) email_codes: EmailCodes,
     pub(crate) hardware_tokens: HardwareTokens,
     pub(crate) registry: Registry,
     pub(crate) monitor: Monitor,
     pub(crate) provider: Provider,
-    pub(crate) clients: Clients,
+    pub(crate) api_keys: Arc<dyn ApiKeys>,
     pub(crate) deletion: AccountDeletion,
     pub(crate) upkeep: Upkeep,
     pub(crate) directory: DirectorySync,
@@ -341,7 +339,7 @@ impl AdminService {
             let mut edit = self.edit(&mut tx, id).await?;
             self.require_successor(&mut tx, &edit).await?;
             assurance::disable(&mut edit.user, tx.now);
-            self.clients.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
+            self.api_keys.suspend_keys(&mut tx, id, &edit.user, Suspension::Disabled).await?;
             self.save(&mut tx, edit, self.event(Action::AccountDisabled).into()).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
@@ -385,7 +383,7 @@ impl AdminService {
         if self.repository.address_owner(tx, &address).await? != Some(edit.id) {
             return Err(Refusal::AddressTaken.into());
         }
-        Ok(self.clients.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
+        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Enabled).await?)
     }
 
     /// Deletes the account and all data that belongs to it, except its audit events. The directory must not have the
@@ -533,7 +531,7 @@ impl AdminService {
     /// This counter is a rate limit of an address, and so is no part of the account's commit.
     async fn reset_email_code_failures(&self, user: &User) -> Result<(), InternalError> {
         let Some(address) = address_of(user)? else { return Ok(()) };
-        Ok(self.backend.store.reset_attempts(&self.email_codes.failures_key(&address)).await?)
+        Ok(self.backend.store.reset_attempts(&self.users.code_failures_key(&address)).await?)
     }
 
     /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.

@@ -19,7 +19,6 @@ mod user;
 
 pub use error::{ClientRefusal, Result, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, RegisteredKey, TotpEnrolment};
-pub(crate) use ownership::Suspension;
 #[cfg(test)]
 pub(crate) use pages::samples::samples;
 pub use portable::{Export, ImportSummary, PortableClient, PortableKeys, PortableTotp, PortableUser, SkippedItem};

@@ -1,10 +1,11 @@
 //! What ties API keys to an address and its account: the owner's list, and the suspension of keys when the account is
 //! disabled, reported or deleted.
 
+use async_trait::async_trait;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{InternalError, Transaction};
 use postern_core::model::{
-    Account, ChangeNumber, Client, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, User, UserId,
+    Account, Client, EmailAddress, Issuer, Refusal, SessionContext, SuspensionCause, User, UserId,
 };
 use postern_core::port::Key;
 use postern_core::rules::limits::MAX_API_KEYS;
@@ -13,28 +14,15 @@ use super::error::{ClientRefusal, Result};
 use super::service::Clients;
 use super::tables;
 use crate::audit::{Action, Actor, ActorKind};
-use crate::users::address_of;
+use crate::users::{ApiKeys, Suspension, address_of};
 
-/// A change to an account that affects its API keys.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Suspension {
-    /// Suspends all keys until the account is enabled.
-    Disabled,
-    /// Undoes `Disabled`, and nothing else.
-    Enabled,
-    /// Suspends all keys until an operator resumes them.
-    Deleted,
-    /// Suspends the keys that were issued by this change or later, until they are reviewed.
-    Reported(ChangeNumber),
-}
-
-impl Clients {
-    /// Stages what a change to the account `id` means for the API keys of its current and former addresses. Call it
-    /// before a deletion is staged. Unreadable clients, which cannot authenticate either, are logged and skipped.
+#[async_trait]
+impl ApiKeys for Clients {
+    /// Unreadable clients, which cannot authenticate either, are logged and skipped.
     ///
     /// The keys of an address that another account has or reserves now are that account's. Only a report reaches them,
     /// because an intruder could otherwise keep a key by moving its address to an account of their own.
-    pub(crate) async fn suspend_keys(
+    async fn suspend_keys(
         &self,
         tx: &mut Transaction<'_>,
         id: UserId,
@@ -71,7 +59,9 @@ impl Clients {
         }
         Ok(())
     }
+}
 
+impl Clients {
     /// Resumes an API key that a report has suspended. That counts as issuing it, so a further report can suspend it.
     ///
     /// # Errors

@@ -2,15 +2,11 @@
 //! user confirms a token with two codes. From then on it is an ordinary TOTP or HOTP factor.
 
 mod csv;
-mod page;
 mod pskc;
 mod seed;
 mod service;
 pub(crate) mod tables;
 
-pub(crate) use page::confirmation_url;
-#[cfg(test)]
-pub(crate) use page::samples;
 pub use seed::{SeedEncoding, SeedFields, SeedFile, TokenSeed, TokenState};
 pub use service::HardwareTokens;
 pub(crate) use service::assigned_serials;
@@ -19,12 +15,6 @@ pub(crate) use tables::InventoryRecord;
 use postern_core::model::Timestamp;
 
 use crate::import::FileProblem;
-use crate::ui::Routes;
-
-/// Returns the page on which users confirm their tokens.
-pub fn routes(tokens: HardwareTokens) -> Routes {
-    page::routes().provide(tokens)
-}
 
 /// Reads a PSKC (RFC 6030) or CSV file. `password` is the password of an encrypted file, or its transport key in
 /// hexadecimal digits. Deriving a key from a password can take a second.

@@ -23,7 +23,7 @@ const CONFIRMATION: FactorKind = FactorKind::new("hardware-token");
 #[derive(Clone)]
 pub struct HardwareTokens {
     backend: Arc<Backend>,
-    pub(super) users: Users,
+    pub users: Users,
 }
 
 impl HardwareTokens {

@@ -10,6 +10,8 @@ use utoipa::ToSchema;
 use super::grants::known_client;
 use super::provider::Provider;
 use crate::applications::Catalog;
+use crate::ui::activity::{browser_heading, browser_icon};
+use crate::ui::components::IconName;
 
 /// A browser, or a native program with a refresh token, that is signed in to an account.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +25,21 @@ pub struct Device {
     pub last_used_at: Timestamp,
     /// The names of the applications that it is signed in to, sorted.
     pub applications: Vec<String>,
+}
+
+impl Device {
+    pub fn icon(&self) -> IconName {
+        if self.is_program { IconName::Terminal } else { browser_icon(&self.browser) }
+    }
+
+    /// Names the device in the current language.
+    pub fn heading(&self) -> String {
+        match &self.browser.system {
+            _ if !self.is_program => browser_heading(&self.browser),
+            Some(system) => t!("account-program", "on", system = system.as_ref()),
+            None => t!("account-program"),
+        }
+    }
 }
 
 /// A browser or a program that is signed in to an account.

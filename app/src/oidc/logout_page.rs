@@ -12,8 +12,8 @@ use super::path::LOGOUT;
 use super::provider::{IdTokenHint, Provider};
 use super::request::{Parameters, with_query};
 use crate::applications::OpenIdApplication;
-use crate::sign_in::{SignOutPage, after_sign_out};
 use crate::ui::prelude::*;
+use crate::ui::{SignOutPage, after_sign_out};
 use crate::users::SessionState;
 
 const PARAMETERS: [&str; 4] = ["id_token_hint", "client_id", "post_logout_redirect_uri", "state"];

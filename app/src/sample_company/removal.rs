@@ -5,9 +5,9 @@ use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
 
 use super::simulation::{Simulation, UseCases};
 use super::tables::{self, SampleRecord};
-use crate::account::DeletionReason;
 use crate::admin::{AdminRefusal, GroupDetails, Result, UseCaseError};
 use crate::audit::Action;
+use crate::deletion::DeletionReason;
 use crate::users;
 
 /// Removes all sample records, except the groups that visitors' own accounts or applications use. Returns these.

@@ -10,10 +10,11 @@ use postern_core::model::{Code, Email, EmailAddress, FactorRecord, Refusal, Sess
 use postern_core::port::{Clock, JobId, LeasedJob, NewJob, Store};
 
 use super::offline_store::OfflineStore;
-use crate::account::{AccountDeletion, Accounts};
+use crate::account::Accounts;
 use crate::admin::AdminService;
 use crate::applications::Monitor;
 use crate::backend::{Backend, Settings};
+use crate::deletion::AccountDeletion;
 use crate::email::CodeForm;
 use crate::factors::email::EmailCodes;
 use crate::factors::email::demo::code_in;

@@ -28,7 +28,6 @@ use crate::ui::factor::FactorCatalog;
 #[cfg(test)]
 pub(crate) use samples::samples;
 pub use service::{InvitationOffer, PendingSignInState, SignIn, SignInOutcome};
-pub(crate) use session::{SignOutPage, after_sign_out};
 
 pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
     let with_keys = page::routes(factors).provide(keys.clone());

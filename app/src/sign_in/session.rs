@@ -3,7 +3,7 @@
 use http::StatusCode;
 
 use crate::ui::prelude::*;
-use crate::ui::{ErrorPage, ReturnAddress, current_session};
+use crate::ui::{ErrorPage, ReturnAddress, SignOutPage, after_sign_out, current_session};
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -23,36 +23,6 @@ async fn load_sign_out_page() -> UiResult {
     let address = address.map(|address| address.to_string());
     let has_timed_out = address.is_none() && request.has_earlier_sign_ins().await?;
     Ok(Reply::page(t!("layout-sign-out"), &[], view! { <SignOutPage address has_timed_out /> }))
-}
-
-/// `address` is that of the account, or `None` if nobody is signed in. `action` and `hidden` replace the form.
-#[component]
-pub fn SignOutPage(
-    address: Option<String>,
-    /// Whether the browser has no session, but may still be signed in to applications.
-    #[prop(optional)]
-    has_timed_out: bool,
-    #[prop(default = SignOut::PATH)] action: &'static str,
-    #[prop(optional)] hidden: Vec<(&'static str, String)>,
-) -> impl IntoView {
-    let signed_in = address.map(|address| t!("gate-signed-in-as", address = address));
-    let content = if let Some(lede) = signed_in.or_else(|| has_timed_out.then(|| t!("sign-out-timed-out"))) {
-        view! {
-            <Heading title=t!("layout-sign-out") lede />
-            <Card>
-                <p>{t!("sign-out-effect")}</p>
-                <ButtonForm action label=t!("layout-sign-out") hidden />
-            </Card>
-        }
-        .into_any()
-    } else {
-        view! {
-            <Heading title=t!("error-signed-out") />
-            <p><ButtonLink label=t!("layout-sign-in") href=Page::SignIn.path() /></p>
-        }
-        .into_any()
-    };
-    view! { <CardPage>{content}</CardPage> }
 }
 
 /// Starts a new session for a browser with a stale session cookie.
@@ -78,13 +48,4 @@ async fn sign_out() -> UiResult {
     request.session.end_earlier_sign_ins(&request.context, None).await?;
     request.sign_out().await?;
     Ok(after_sign_out(&request).signed_out())
-}
-
-/// Leads to a page that confirms a sign-out. The sign-in page needs a session, which the network may have been denied.
-pub fn after_sign_out(request: &RequestContext) -> Reply {
-    if request.session.context().is_some() {
-        Reply::done(Outcome::SignedOut, Page::SignIn)
-    } else {
-        Reply::redirect(Page::SignOut)
-    }
 }

@@ -11,8 +11,10 @@
 //! | `return_address`, `destination`, `tables` | where a tab continues after a sign-in |
 //! | `document`, `components`, `rail` | shared markup |
 //! | `error_page`, `notice`, `refusals` | pages and texts for errors |
+//! | `activity`, `sign_out` | texts and pages that several features show |
 //! | `factor` | the interface of a kind of factor |
 
+pub mod activity;
 mod browser_nonce;
 pub mod components;
 mod context;
@@ -35,6 +37,7 @@ mod return_address;
 mod routes;
 #[cfg(test)]
 pub(crate) mod samples;
+mod sign_out;
 mod site;
 mod submission;
 mod tables;
@@ -59,6 +62,7 @@ pub use reply::{Reply, UiError, UiResult, extract};
 pub use return_address::ReturnApplication;
 pub(crate) use return_address::{ReturnAddress, next_page, return_application, returning_to, with_return_address};
 pub use routes::{KeepOpener, Routes, ServerForm};
+pub use sign_out::{SignOutPage, after_sign_out};
 pub use site::{Assets, Script, Site, SiteData, site};
 
 /// Common imports for pages.

@@ -7,6 +7,7 @@
 //! | `service`, `edit`, `effects` | changing a user in one commit, with its events and emails |
 //! | `unique`, `user_names`, `rebuild` | the addresses, keys and names that only one account can have |
 //! | `admission`, `sessions`, `devices`, `factors`, `verification`, `delivery` | the use cases that features share |
+//! | `api_keys`, `code_limits` | what other features need to know about API keys and email codes |
 //! | `last_email` | what became of the last email to each account |
 //! | `state`, `activity` | what a session knows about its user, and what the owner sees of its past |
 //!
@@ -15,7 +16,9 @@
 
 mod activity;
 mod admission;
+mod api_keys;
 mod cache;
+mod code_limits;
 mod delivery;
 mod devices;
 mod edit;
@@ -40,6 +43,7 @@ pub use admission::Invitee;
 pub(crate) use admission::{
     INVITATION, accept_invitation, check_invitation_link, inviter_address, inviter_name, is_valid_invitation,
 };
+pub use api_keys::{ApiKeys, Suspension};
 pub(crate) use cache::RecordCache;
 pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub(crate) use devices::SignInDevice;

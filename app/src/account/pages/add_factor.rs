@@ -5,10 +5,11 @@ use postern_core::factor::security_key::{self, RegistrationResponse};
 use postern_core::factor::{Factor, totp};
 use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 
+use crate::account::pages::confirm_token::confirmation_url;
 use crate::account::service::Accounts;
 use crate::factors::recovery::after_setup;
 use crate::factors::webauthn::{SecurityKeys, create_passkey_form};
-use crate::hardware_tokens::{HardwareTokens, confirmation_url};
+use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::SLOT;
 use crate::ui::factor::{FactorCatalog, FactorModule};
 use crate::ui::path::{RETURN_PARAMETER, SIGN_OUT};

@@ -3,6 +3,7 @@
 pub(super) mod activity;
 pub(super) mod add_factor;
 pub(super) mod change_address;
+pub(super) mod confirm_token;
 pub(super) mod connect;
 pub(super) mod delete;
 pub(super) mod end_sessions;

@@ -1,10 +1,10 @@
 //! `/not-me`: the target of "This wasn't me" links. Opening it changes nothing, because mail scanners follow links.
 
-use super::activity::describe_event;
 use crate::account::reports::{ReportLinkDetails, Reports, RestoreRequirement};
 use crate::email::ReportEffects;
 use crate::i18n::{Message, time};
 use crate::session::Notes;
+use crate::ui::activity::describe_event;
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
 use postern_core::metrics;

@@ -35,6 +35,8 @@ const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: &str = "the front desk, extension 12";
 
 pub(crate) fn samples(samples: &mut Samples) {
+    super::invitation::samples(samples);
+    super::confirm_token::samples(samples);
     super::home::samples(samples);
     super::connect::samples(samples);
     super::add_factor::samples(samples);

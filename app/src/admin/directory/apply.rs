@@ -15,9 +15,9 @@ use crate::admin::operator::Operator;
 use crate::admin::service::{AdminService, account_mut, record_change};
 use crate::applications::Groups;
 use crate::audit::{Action, ActorKind};
-use crate::clients::Suspension;
 use crate::directory::plan::Change;
 use crate::directory::{ChangeKind, EntryProblemKind};
+use crate::users::Suspension;
 use crate::users::{UserEdit, address_factor, address_of, has_unverified_address, user_names};
 
 impl AdminService {
@@ -187,7 +187,7 @@ impl AdminService {
         // Checked as the directory, because the command line, which may be linking the entry, needs no successor.
         self.as_directory().require_successor(tx, edit).await?;
         assurance::disable_by_directory(&mut edit.user, tx.now);
-        Ok(self.clients.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
+        Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }
 
     async fn mark_enabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {

@@ -4,15 +4,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::backend::Backend;
-use crate::email::{self, CodeForm, EmailQueue, Envelope, Limit};
+use crate::email::{self, CodeForm, EmailQueue, Envelope};
 use crate::users::{AuthEvent, Passed, Privileges, SentCode, Users, has_address, log_result, set_address, tables};
 use postern_core::engine::{self, InternalError, Result, Transaction, UseCaseError};
 use postern_core::factor::email_code::{KIND, PendingEmailCode, Purpose, STRENGTH, generate};
 use postern_core::model::{
-    Code, EmailAddress, EventKind, FactorId, Network, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
+    Code, EmailAddress, EventKind, FactorId, NextAttempt, Proof, Refusal, Secret, SendLimit, SessionContext,
     SessionHandle, Timestamp,
 };
-use postern_core::port::{Count, Expect, Key, Lane, LoadedRecord, Window};
+use postern_core::port::{Count, Expect, Lane, LoadedRecord, Window};
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 use postern_core::rules::throttle::Attempt;
@@ -70,12 +70,12 @@ impl EmailCodes {
         let is_for_known_addresses_only = match self.apply_rate_limits(context, purpose, &to, now).await {
             Err(UseCaseError::Refused(Refusal::TooManySends {
                 limit: SendLimit::Network | SendLimit::Site, ..
-            })) if purpose == Purpose::SignIn && self.expects_known_addresses().await? => {
+            })) if purpose == Purpose::SignIn && self.users.expects_known_addresses().await? => {
                 self.emails.count_known_address_send(&to, context.network, now).await.map(|()| true)
             }
             counted => counted.map(|()| false),
         }?;
-        let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
+        let guesses = self.backend.store.throttle_state(&self.users.code_failures_key(&to), now).await?;
         let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = generate(digits, || self.random_u32());
         let handle = context.session.handle;
@@ -113,28 +113,6 @@ impl EmailCodes {
         tx.commit_once().await
     }
 
-    /// Returns whether a network that is over its limit can still request sign-in codes for people whom the portal
-    /// knows. With open sign-up it knows no newcomers, unless they were invited.
-    async fn expects_known_addresses(&self) -> Result<bool, InternalError> {
-        Ok(self.backend.settings.sign_up != SignUp::Open || self.users.repository().has_recent_invitations().await?)
-    }
-
-    /// Returns the rate limits that the next sign-in code for an account counts against, in an unknown browser.
-    pub(crate) async fn sign_in_limits(
-        &self,
-        to: &EmailAddress,
-        network: Option<Network>,
-        now: Timestamp,
-    ) -> Result<Vec<Limit>, InternalError> {
-        if let Some(network) = network
-            && self.emails.is_network_over_limit(network, now).await?
-            && self.expects_known_addresses().await?
-        {
-            return Ok(self.emails.known_address_limits(to, network));
-        }
-        Ok(self.emails.send_limits(to, network))
-    }
-
     /// Makes the lookup in every case, so that the time taken reveals little.
     async fn is_known_address(&self, address: &EmailAddress) -> Result<bool> {
         let has_account = self.users.repository().find_by_address(address, self.backend.now()).await?.is_some();
@@ -170,7 +148,8 @@ impl EmailCodes {
         let Some((pending, _)) = pending else { return Ok(None) };
         let failures =
             self.backend.store.throttle_state(&tables::email_code_attempts(handle, purpose), now).await?.failures;
-        let guesses = self.backend.store.throttle_state(&self.failures_key(&pending.address), now).await?.failures;
+        let guesses =
+            self.backend.store.throttle_state(&self.users.code_failures_key(&pending.address), now).await?.failures;
         let next = if is_too_short(&pending, guesses) { NextAttempt::Never } else { remaining_attempts(failures) };
         let resend_at = resend_at(&pending, now);
         let PendingEmailCode { address: to, digits, expires_at, .. } = pending;
@@ -242,7 +221,7 @@ impl EmailCodes {
         if now >= pending.expires_at || pending.sent_at > now + limits::CLOCK_SKEW {
             return Err(Refusal::NoPendingCode.into());
         }
-        let guesses = self.failures_key(&pending.address);
+        let guesses = self.users.code_failures_key(&pending.address);
         // This only increments the counter: the store key holds no record, and the policy never throttles.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
         let Attempt::Allowed(attempt_number) = attempt else { return Err(InternalError::Contended.into()) };
@@ -331,11 +310,6 @@ impl EmailCodes {
             Some(device) => self.emails.count_device_send(to, device, now).await,
             None => self.emails.count_send(to, context.network, now).await,
         }
-    }
-
-    /// Returns the store key of an email address's consecutive-failure counter.
-    pub(crate) fn failures_key(&self, address: &EmailAddress) -> Key {
-        tables::email_code_failures(&self.backend.lookup, &address.normalized())
     }
 
     fn code_hash(&self, handle: SessionHandle, purpose: Purpose, digits: &str) -> Vec<u8> {

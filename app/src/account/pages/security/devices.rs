@@ -1,5 +1,6 @@
 //! The security page's sections on devices, trusted browsers, app passwords and admin tokens, and their forms.
 
+use crate::ui::activity::{browser_heading, browser_icon};
 use postern_core::model::{AdminToken, AppPassword, BrowserName, DeviceHandle, Timestamp, TrustedBrowser};
 
 use super::PAGE;
@@ -35,7 +36,7 @@ async fn summarize_sign_out_device(form: SignOutDevice) -> UiResult<ActionSummar
     let (request, accounts) = context::<Accounts>()?;
     let devices = accounts.devices(&*request.state().await?).await?;
     let device = devices.iter().find(|it| it.handle.to_string() == form.device.text()).ok_or(UiError::BadRequest)?;
-    let device = format!("{}, {}", device_heading(device), t!("account-from", network = &device.network));
+    let device = format!("{}, {}", device.heading(), t!("account-from", network = &device.network));
     let summary = ActionSummary::new(t!("step-up-intro-sign-out-device"), t!("step-up-submit-sign-out-device"));
     Ok(summary.detail(t!("step-up-device"), device))
 }
@@ -123,8 +124,8 @@ pub fn Devices(access: Access, now: Timestamp) -> impl IntoView {
 
 /// Renders a device that is signed in. Any but the current one can be signed out.
 pub fn device_row(device: Device, is_current: bool, trust: Option<&TrustedBrowser>, now: Timestamp) -> AnyView {
-    let name = device_heading(&device);
-    let icon = device_icon(&device);
+    let name = device.heading();
+    let icon = device.icon();
     let mut badges = Vec::from_iter(is_current.then(|| positive_badge(t!("account-this-device"))));
     badges.extend(trust.map(|_| badge(t!("account-trusted"))));
     let active = embed_time(&t!("account-last-active", time = SLOT), device.last_used_at, now);
@@ -194,30 +195,6 @@ pub fn app_password_row(ListedAppPassword { password, applications }: ListedAppP
         </li>
     }
     .into_any()
-}
-
-pub fn device_icon(device: &Device) -> IconName {
-    if device.is_program { IconName::Terminal } else { browser_icon(&device.browser) }
-}
-
-pub fn device_heading(device: &Device) -> String {
-    match &device.browser.system {
-        _ if !device.is_program => browser_heading(&device.browser),
-        Some(system) => t!("account-program", "on", system = system.as_ref()),
-        None => t!("account-program"),
-    }
-}
-
-fn browser_heading(name: &BrowserName) -> String {
-    if *name == BrowserName::default() { t!("session-browser-unknown") } else { browser_name(name) }
-}
-
-fn browser_icon(name: &BrowserName) -> IconName {
-    if matches!(name.system.as_deref(), Some("iPhone" | "iPad" | "Android")) {
-        IconName::Smartphone
-    } else {
-        IconName::Laptop
-    }
 }
 
 #[component]

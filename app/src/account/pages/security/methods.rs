@@ -1,12 +1,12 @@
 //! The security page's sections on sign-in methods, and their forms.
 
 use super::PAGE;
+use crate::account::pages::confirm_token::confirmation_url;
 use crate::account::pages::flash::AccountOutcome;
 use crate::account::pages::items::{ItemLabel, Topic, badge, embed_time};
 use crate::account::pages::method::Method;
 use crate::account::service::Accounts;
 use crate::factors::webauthn::{CeremonyForm, SecurityKeys};
-use crate::hardware_tokens::confirmation_url;
 use crate::i18n::{SLOT, support_contact};
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;

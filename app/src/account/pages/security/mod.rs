@@ -1,6 +1,6 @@
 //! `/account/security`: sign-in methods, recovery codes and devices.
 
-pub(in crate::account) mod devices;
+pub(super) mod devices;
 mod methods;
 
 use self::devices::{Access, AdminTokens, Devices, list_app_passwords};

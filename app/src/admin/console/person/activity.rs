@@ -4,9 +4,9 @@ use postern_core::model::Permission::ReadAuditLog;
 use postern_core::model::{Event, summarize};
 
 use super::context::PersonContext;
-use crate::account::{describe_activity, is_suspicious};
 use crate::admin::console::components::{EmptyLine, Panel, Section, in_one_line, quiet_link, section_link, url};
 use crate::i18n::event_source;
+use crate::ui::activity::{describe_activity, is_suspicious};
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
 

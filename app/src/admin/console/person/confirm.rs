@@ -3,7 +3,6 @@
 use super::action::{ChangePerson, PersonAction};
 use super::context::{PersonContext, Subpage, factor_name, is_key, is_recovery_codes};
 use super::directory::with_punycode;
-use crate::account::device_heading;
 use crate::admin::console::components::{Banner, Bullets, Confirmation, Panel, names_in_sentence};
 use crate::admin::console::{Frame, load};
 use crate::admin::{AccountState, AdminRefusal, AdminService, DisabledBy, FactorView, Result};
@@ -94,7 +93,7 @@ fn question(context: &PersonContext, action: PersonAction, item: &str) -> Option
         ),
         PersonAction::SignOutDevice => {
             let device = context.person.devices.iter().find(|device| device.handle.to_string() == item)?;
-            let title = t!("console-person-sign-out", "question", name = name, device = device_heading(device));
+            let title = t!("console-person-sign-out", "question", name = name, device = device.heading());
             let applications = (!device.applications.is_empty())
                 .then(|| t!("console-person-sign-out", "applications", names = list(device.applications.clone())));
             (title, None, vec![Some(t!("console-person-sign-out", "text", network = &device.network)), applications])

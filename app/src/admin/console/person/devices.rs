@@ -2,7 +2,6 @@
 
 use super::action::PersonAction;
 use super::context::PersonContext;
-use crate::account::{device_heading, device_icon};
 use crate::admin::AdminTokenView;
 use crate::admin::console::components::{EmptyLine, Item, Items, Panel, in_one_line, quiet_link, section_link};
 use crate::i18n::SLOT;
@@ -44,7 +43,7 @@ fn list(context: &PersonContext, limit: usize) -> AnyView {
 }
 
 fn device_row(context: &PersonContext, device: &Device) -> AnyView {
-    let name = device_heading(device);
+    let name = device.heading();
     let sign_out = PersonAction::SignOutDevice.is_offered(context).then(|| {
         let label = PersonAction::SignOutDevice.label();
         let described = t!("console-action-on", action = label.as_str(), name = format!("{name}, {}", device.network));
@@ -55,7 +54,7 @@ fn device_row(context: &PersonContext, device: &Device) -> AnyView {
     let time = view! { <RelativeTime at=device.last_used_at now=context.frame.now /> };
     let active = embed(&t!("account-last-active", time = SLOT), time);
     let facts = in_one_line(applications.into_iter().chain([active, device.network.clone().into_any()]));
-    view! { <Item icon=device_icon(device) title=name.into_any() facts>{sign_out}</Item> }.into_any()
+    view! { <Item icon=device.icon() title=name.into_any() facts>{sign_out}</Item> }.into_any()
 }
 
 fn token_row(token: &AdminTokenView) -> AnyView {

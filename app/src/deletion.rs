@@ -1,10 +1,12 @@
 //! Deletes an account, whether its owner or an operator asks for it, or it is no longer used.
 
+use std::sync::Arc;
+
 use postern_core::engine::{Result, Transaction};
 
 use crate::audit::AuditEvent;
-use crate::clients::{Clients, Suspension};
 use crate::hardware_tokens::{HardwareTokens, assigned_serials};
+use crate::users::{ApiKeys, Suspension};
 use crate::users::{UserEdit, Users, address_of};
 
 /// Why an account is deleted.
@@ -20,7 +22,7 @@ pub(crate) enum DeletionReason {
 #[derive(Clone)]
 pub(crate) struct AccountDeletion {
     pub users: Users,
-    pub clients: Clients,
+    pub api_keys: Arc<dyn ApiKeys>,
 }
 
 impl AccountDeletion {
@@ -34,7 +36,7 @@ impl AccountDeletion {
         event: AuditEvent,
     ) -> Result<()> {
         if reason != DeletionReason::Unused {
-            self.clients.suspend_keys(tx, edit.id, &edit.user, Suspension::Deleted).await?;
+            self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Deleted).await?;
         }
         edit.effects.copy_to_former_addresses(&edit.user)?;
         edit.effects.audit.push(AuditEvent { address: address_of(&edit.user)?, ..event.about(edit.id, &edit.user) });

@@ -3,19 +3,21 @@
 use postern_core::engine::UseCaseError;
 use postern_core::model::{Hint, Refusal, Timestamp};
 
-use super::service::HardwareTokens;
 use crate::factors::recovery::after_setup;
+use crate::hardware_tokens::HardwareTokens;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::ConfirmToken;
 
-pub fn routes() -> Routes {
+/// Returns the page on which people confirm their hardware tokens.
+pub fn routes(tokens: HardwareTokens) -> Routes {
     Routes::new()
         .account_page(PAGE, load_page)
         .sign_in_steps()
         .form::<Confirm>(PAGE, &[field!(Confirm.serial)])
         .with_summary(summarize)
+        .provide(tokens)
 }
 
 /// Returns the URL of the page that confirms the token with this serial number.
