@@ -16,17 +16,15 @@ use std::sync::Arc;
 
 use crate::ui::factor::FactorCatalog;
 pub use crate::ui::factor::FactorModule;
-use postern_core::factor::{
-    email_code::EmailFactor, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
-};
+use postern_core::factor::totp::Totp;
 
 /// Returns the built-in factor kinds. `totp_skew` is the allowed clock drift in time steps, 0 or 1 (RFC 6238 §5.2).
 pub fn built_in(totp_skew: u64) -> FactorCatalog {
     FactorCatalog::new(vec![
-        Arc::new(EmailFactor),
-        Arc::new(Totp { skew: totp_skew }),
-        Arc::new(Hotp),
-        Arc::new(SecurityKey),
-        Arc::new(RecoveryCodes),
+        Arc::new(email::EmailModule),
+        Arc::new(totp::TotpModule(Totp { skew: totp_skew })),
+        Arc::new(hotp::HotpModule),
+        Arc::new(webauthn::WebAuthnModule),
+        Arc::new(recovery::RecoveryModule),
     ])
 }

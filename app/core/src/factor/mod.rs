@@ -12,7 +12,7 @@ pub mod totp;
 mod verifier;
 
 use crate::model::{FactorRecord, Timestamp, User};
-pub use verifier::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
+pub use verifier::{Factor, FactorWrapper, Factors, Notice, Submission, Unreadable, Verdict};
 
 /// Returns whether the user has a second factor. Recovery codes are only a fallback and do not count.
 pub fn has_second_factor(user: &User) -> bool {

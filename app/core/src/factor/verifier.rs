@@ -67,6 +67,54 @@ pub trait Factor: Send + Sync + 'static {
     }
 }
 
+/// A type that adds pages or use cases to a [`Factor`], and is that factor in every other respect.
+pub trait FactorWrapper: Send + Sync + 'static {
+    fn factor(&self) -> &dyn Factor;
+}
+
+#[deny(clippy::missing_trait_methods, reason = "a default would hide the method of the wrapped factor")]
+impl<W: FactorWrapper> Factor for W {
+    fn kind(&self) -> FactorKind {
+        self.factor().kind()
+    }
+
+    fn strength(&self) -> FactorStrength {
+        self.factor().strength()
+    }
+
+    fn is_backup(&self) -> bool {
+        self.factor().is_backup()
+    }
+
+    fn code_digits(&self, state: &FactorState) -> Result<Option<u8>, Unreadable> {
+        self.factor().code_digits(state)
+    }
+
+    fn is_for(&self, state: &FactorState, submission: &Submission<'_>) -> Result<bool, Unreadable> {
+        self.factor().is_for(state, submission)
+    }
+
+    fn verify(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
+        self.factor().verify(state, submission, now)
+    }
+
+    fn notice(&self, state: &FactorState, submission: &Submission<'_>) -> Result<Option<Notice>, Unreadable> {
+        self.factor().notice(state, submission)
+    }
+
+    fn after_restore(&self, state: &FactorState, now: Timestamp) -> Result<FactorState, Unreadable> {
+        self.factor().after_restore(state, now)
+    }
+
+    fn is_renamable(&self) -> bool {
+        self.factor().is_renamable()
+    }
+
+    fn diagnose(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Option<Hint> {
+        self.factor().diagnose(state, submission, now)
+    }
+}
+
 /// A user's response to a challenge.
 #[derive(Debug)]
 pub enum Submission<'a> {

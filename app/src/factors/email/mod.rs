@@ -15,6 +15,7 @@ use crate::ui::prelude::{FactorLabel, IconName, Page, Routes};
 use crate::users::{ChallengeSender, Delivery, FactorMethod, Passed, Recipient, SentCode, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::email_code::{EmailFactor, Purpose, State};
+use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Refusal;
 
 pub(crate) use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
@@ -22,8 +23,17 @@ pub(crate) use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code
 pub(crate) use page::samples;
 pub use service::{EmailCode, EmailCodes, SendReceipt};
 
+/// The factor module of email codes.
+pub(super) struct EmailModule;
+
+impl FactorWrapper for EmailModule {
+    fn factor(&self) -> &dyn Factor {
+        &EmailFactor
+    }
+}
+
 #[async_trait]
-impl FactorMethod for EmailFactor {
+impl FactorMethod for EmailModule {
     fn sender(&self) -> Option<&dyn ChallengeSender> {
         Some(self)
     }
@@ -39,7 +49,7 @@ impl FactorMethod for EmailFactor {
 }
 
 #[async_trait]
-impl ChallengeSender for EmailFactor {
+impl ChallengeSender for EmailModule {
     async fn send(&self, users: &Users, to: Recipient<'_>) -> Result<()> {
         let address = State::read(&to.factor.state)?.address.to_string();
         EmailCodes::new(users.clone()).send(to.context, CodeForm::StepUp, &address).await.map(drop)
@@ -55,7 +65,7 @@ impl ChallengeSender for EmailFactor {
     }
 }
 
-impl FactorModule for EmailFactor {
+impl FactorModule for EmailModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("factor-email-code-name"),

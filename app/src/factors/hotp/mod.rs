@@ -11,14 +11,24 @@ use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
 use crate::users::{FactorMethod, Users};
 use postern_core::factor::hotp::{Hotp, Setting};
+use postern_core::factor::{Factor, FactorWrapper};
 
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use service::{HotpEnrolment, HotpService, HotpStatus};
 
-impl FactorMethod for Hotp {}
+/// The factor module of HOTP tokens.
+pub(super) struct HotpModule;
 
-impl FactorModule for Hotp {
+impl FactorWrapper for HotpModule {
+    fn factor(&self) -> &dyn Factor {
+        &Hotp
+    }
+}
+
+impl FactorMethod for HotpModule {}
+
+impl FactorModule for HotpModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("hotp-label-name"),

@@ -13,6 +13,7 @@ use crate::ui::prelude::*;
 use crate::users::{FactorMethod, Passed, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
+use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::{Hint, Refusal};
 
 #[cfg(test)]
@@ -41,15 +42,24 @@ impl Wording for RecoveryWording {
     }
 }
 
+/// The factor module of recovery codes.
+pub(super) struct RecoveryModule;
+
+impl FactorWrapper for RecoveryModule {
+    fn factor(&self) -> &dyn Factor {
+        &RecoveryCodes
+    }
+}
+
 #[async_trait]
-impl FactorMethod for RecoveryCodes {
+impl FactorMethod for RecoveryModule {
     async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
         RecoveryCodeService::new(users.clone()).verify(request, &code).await
     }
 }
 
-impl FactorModule for RecoveryCodes {
+impl FactorModule for RecoveryModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("recovery-codes-label-name"),

@@ -9,15 +9,25 @@ use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
 use crate::ui::prelude::*;
 use crate::users::{FactorMethod, Users};
 use postern_core::factor::totp::{Setting, Totp};
+use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::rules::limits;
 
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use service::{TotpEnrolment, TotpService, TotpStatus};
 
-impl FactorMethod for Totp {}
+/// The factor module of authenticator apps.
+pub(super) struct TotpModule(pub Totp);
 
-impl FactorModule for Totp {
+impl FactorWrapper for TotpModule {
+    fn factor(&self) -> &dyn Factor {
+        &self.0
+    }
+}
+
+impl FactorMethod for TotpModule {}
+
+impl FactorModule for TotpModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("totp-label-name"),
@@ -60,7 +70,7 @@ impl FactorModule for Totp {
 
     fn routes(&self, users: &Users) -> Routes {
         let api = api::routes().with_state(TotpService::new(users.clone()));
-        let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.skew));
+        let walkthrough = oath::page::routes::<Setting>(page::forms(), users).provide(page::Skew(self.0.skew));
         walkthrough.merge(oath::add::routes::<Setting>(users)).api(api)
     }
 }

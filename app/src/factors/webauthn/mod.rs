@@ -13,6 +13,7 @@ use crate::ui::prelude::{FactorLabel, IconName, Page, Routes};
 use crate::users::{FactorMethod, Passed, Users, VerificationRequest};
 use postern_core::engine::Result;
 use postern_core::factor::security_key::{AuthenticationResponse, SecurityKey};
+use postern_core::factor::{Factor, FactorWrapper};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 
@@ -24,8 +25,17 @@ pub(crate) use page::samples;
 pub(crate) use service::default_name;
 pub use service::{Key, KeyAdded, PasskeyDetails, SecurityKeys};
 
+/// The factor module of security keys and passkeys.
+pub(super) struct WebAuthnModule;
+
+impl FactorWrapper for WebAuthnModule {
+    fn factor(&self) -> &dyn Factor {
+        &SecurityKey
+    }
+}
+
 #[async_trait]
-impl FactorMethod for SecurityKey {
+impl FactorMethod for WebAuthnModule {
     /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
     async fn verify_answer(&self, users: &Users, request: VerificationRequest<'_>, answer: &str) -> Result<Passed> {
         let answer = AuthenticationResponse::parse(answer).map_err(Refusal::BadAssertion)?;
@@ -33,7 +43,7 @@ impl FactorMethod for SecurityKey {
     }
 }
 
-impl FactorModule for SecurityKey {
+impl FactorModule for WebAuthnModule {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("webauthn-label-name"),
