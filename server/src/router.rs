@@ -51,7 +51,7 @@ fn features(dependencies: &RouterConfig<'_>) -> Routes {
     let quorum = quorum.with_max_shares(config.quorum_max_shares);
     let unless_off = |availability, routes| if availability == Availability::Off { Routes::new() } else { routes };
     let routes = Routes::from_iter([
-        factors.routes(&services.users, features.walkthrough),
+        Routes::new().merge_guarded(factors.routes(&services.users, features.walkthrough)),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         account::routes(
             &services.accounts,

@@ -27,10 +27,11 @@ pub use suggestion::Suggestion;
 /// Returns the account pages and `/api/v1/session`. The security page asks `gate` whether to offer app passwords.
 pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, radius: Radius) -> Routes {
     let users = &accounts.users;
-    pages::security::routes()
-        .merge(pages::activity::routes())
-        .merge(pages::profile::routes())
-        .merge(pages::lost_device::routes())
+    Routes::new()
+        .merge_guarded(pages::security::routes())
+        .merge_guarded(pages::activity::routes())
+        .merge_guarded(pages::profile::routes())
+        .merge_guarded(pages::lost_device::routes())
         .merge(pages::rename_factor::routes())
         .provide(gate)
         .provide(SecurityKeys::new(users.clone()))
@@ -40,8 +41,8 @@ pub fn routes(accounts: &Accounts, reports: Reports, notes: Notes, gate: Gate, r
         .merge(pages::change_address::routes())
         .merge(pages::delete::routes())
         .merge(pages::language::routes())
-        .merge(pages::home::routes())
-        .merge(pages::connect::routes(radius))
+        .merge_guarded(pages::home::routes())
+        .merge_guarded(pages::connect::routes(radius))
         .merge(pages::add_factor::routes())
         .provide(accounts.clone())
         .merge(pages::report::routes(reports, notes))

@@ -10,7 +10,7 @@ use super::components::{IconName, NoteView};
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
-use super::routes::Routes;
+use super::routes::{GuardedRoutes, Routes};
 use crate::users::{Choice, FactorMethod, Users};
 use postern_core::model::{FactorKind, FactorStrength, NextAttempt, Refusal, Timestamp};
 use postern_core::rules::features::Availability;
@@ -125,9 +125,9 @@ impl FactorCatalog {
     }
 
     /// Returns the routes of all factor kinds. Visitors can use them if they can use the `walkthrough`.
-    pub fn routes(&self, users: &Users, walkthrough: Availability) -> Routes {
+    pub fn routes(&self, users: &Users, walkthrough: Availability) -> GuardedRoutes {
         let routes: Routes = self.iter().map(|module| module.routes(users)).collect();
-        routes.restrict(walkthrough, Page::Account).for_enrolment()
+        routes.restrict_for_enrolment(walkthrough, Page::Account)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {

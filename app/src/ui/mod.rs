@@ -61,7 +61,7 @@ pub(crate) use reply::sign_in_first;
 pub use reply::{Reply, UiError, UiResult, extract};
 pub use return_address::ReturnApplication;
 pub(crate) use return_address::{ReturnAddress, next_page, return_application, returning_to, with_return_address};
-pub use routes::{KeepOpener, Routes, ServerForm};
+pub use routes::{GuardedRoutes, KeepOpener, Routes, ServerForm};
 pub use sign_out::{SignOutPage, after_sign_out};
 pub use site::{Assets, Script, Site, SiteData, site};
 
@@ -77,7 +77,9 @@ pub mod prelude {
     pub use super::path::Page;
     pub use super::refusals::{DefaultWording, Wording, describe};
     pub use super::site::{contact, site};
-    pub use super::{ActionSummary, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract};
+    pub use super::{
+        ActionSummary, GuardedRoutes, HtmlForm, Input, Reply, Routes, SessionPolicy, UiError, UiResult, action, extract,
+    };
     pub(crate) use super::{next_page, returning_to, with_return_address};
     pub use crate::field;
 }

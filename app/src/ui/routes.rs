@@ -69,6 +69,26 @@ pub struct Routes {
     router: ApiRouter<Site>,
 }
 
+/// Pages and forms behind a guard. API routes and plain routes check access in their handlers.
+///
+/// The guard comes last:
+///
+/// ```no_run
+/// # use postern_web::ui::prelude::*;
+/// # async fn load() -> UiResult { Ok(Reply::sign_in()) }
+/// let routes = Routes::new().page(Page::Account, load).require_enrolment();
+/// ```
+///
+/// Nothing can be added after it, where it would be open:
+///
+/// ```compile_fail
+/// # use postern_web::ui::prelude::*;
+/// # async fn load() -> UiResult { Ok(Reply::sign_in()) }
+/// let routes = Routes::new().require_enrolment().page(Page::Account, load);
+/// ```
+#[must_use]
+pub struct GuardedRoutes(Routes);
+
 struct Endpoint<H> {
     path: String,
     policy: SessionPolicy,
@@ -246,6 +266,11 @@ impl Routes {
         self.api(other.router)
     }
 
+    /// Adds routes that have a guard. It covers none of the others.
+    pub fn merge_guarded(self, other: GuardedRoutes) -> Self {
+        self.merge(other.0)
+    }
+
     /// Provides a value as Leptos context to the pages and forms that were added so far.
     pub fn provide<T: Clone + Send + Sync + 'static>(mut self, value: T) -> Self {
         let provider: Arc<dyn Fn() + Send + Sync> = Arc::new(move || provide_context(value.clone()));
@@ -256,35 +281,30 @@ impl Routes {
         self
     }
 
-    /// Unless a feature is available to everyone, makes the pages and forms that were added so far need an account.
-    /// Others are sent to sign in, and then to `page`.
-    pub fn restrict(mut self, availability: Availability, page: Page) -> Self {
+    /// Unless a feature is available to everyone, makes all pages and forms need an account. Others are sent to sign in,
+    /// and then to `page`.
+    pub fn restrict(mut self, availability: Availability, page: Page) -> GuardedRoutes {
         if availability != Availability::Everyone {
             self.pages.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Start, page));
             self.forms.iter_mut().for_each(|endpoint| endpoint.restrict(SessionPolicy::Required, page));
         }
-        self
+        GuardedRoutes(self)
     }
 
-    /// Closes the pages that were added so far to an account that still has to enrol a required factor, and sends it to
-    /// do that.
-    pub fn require_enrolment(mut self) -> Self {
+    /// Like [`restrict`](Self::restrict), but also admits an account that still has to enrol a required factor.
+    pub fn restrict_for_enrolment(self, availability: Availability, page: Page) -> GuardedRoutes {
+        let GuardedRoutes(mut routes) = self.restrict(availability, page);
+        routes.pages.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);
+        routes.forms.iter_mut().for_each(|endpoint| endpoint.requires_enrolment = false);
+        GuardedRoutes(routes)
+    }
+
+    /// Closes all pages to an account that still has to enrol a required factor, and sends it to do that.
+    pub fn require_enrolment(mut self) -> GuardedRoutes {
         for page in &mut self.pages {
             page.requires_enrolment = true;
         }
-        self
-    }
-
-    /// Keeps the [restricted](Self::restrict) pages and forms that were added so far open to an account that still has to
-    /// enrol a required factor.
-    pub fn for_enrolment(mut self) -> Self {
-        for page in &mut self.pages {
-            page.requires_enrolment = false;
-        }
-        for form in &mut self.forms {
-            form.requires_enrolment = false;
-        }
-        self
+        GuardedRoutes(self)
     }
 
     /// Makes the forms that were added so far work however long their page was open: they start a session if theirs has

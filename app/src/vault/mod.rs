@@ -32,10 +32,10 @@ pub use service::{AddOutcome, Vaults};
 
 /// Returns the pages. `worker_script` is `public/vault-worker.js`. The server mounts [`api::routes`] separately.
 pub fn routes(vaults: Vaults, worker_script: &'static str) -> Routes {
-    Routes::new()
+    let page = Routes::new()
         .page(Page::Vault, page::load_page)
         .compressed()
-        .restrict(vaults.backend.settings.features.vault, Page::Vault)
         .provide(vaults.clone())
-        .merge(offline::routes(vaults, worker_script))
+        .restrict(vaults.backend.settings.features.vault, Page::Vault);
+    offline::routes(vaults, worker_script).merge_guarded(page)
 }

@@ -15,7 +15,7 @@ pub fn routes(availability: Availability) -> Routes {
     if availability == Availability::Off {
         front
     } else {
-        front.merge(walkthrough.restrict(availability, Page::Walkthrough))
+        front.merge_guarded(walkthrough.restrict(availability, Page::Walkthrough))
     }
 }
 

@@ -12,7 +12,7 @@ use postern_core::model::{Event, EventKind, Refusal, Timestamp, summarize};
 const MAX_EVENTS: usize = 20;
 const MAX_EVENTS_PER_KIND: usize = 5;
 
-pub fn routes() -> Routes {
+pub fn routes() -> GuardedRoutes {
     Routes::new().account_page(Page::Activity, load_page).require_enrolment()
 }
 

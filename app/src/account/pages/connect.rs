@@ -13,13 +13,13 @@ use crate::users::SessionState;
 
 const PAGE: Page = Page::Connect;
 
-pub fn routes(radius: Radius) -> Routes {
+pub fn routes(radius: Radius) -> GuardedRoutes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .require_enrolment()
         .form::<UnlockApplication>(PAGE, &[field!(UnlockApplication.id)])
         .with_summary(summarize)
         .provide(radius)
+        .require_enrolment()
 }
 
 /// Returns the URL of the page for the application with this id.

@@ -16,8 +16,8 @@ use crate::ui::tools;
 
 const PAGE: Page = Page::Account;
 
-pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).require_enrolment().sign_in_steps().form::<DismissSuggestion>(PAGE, &[])
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).sign_in_steps().form::<DismissSuggestion>(PAGE, &[]).require_enrolment()
 }
 
 /// The view model of the page.

@@ -17,8 +17,8 @@ use postern_core::model::{FactorKind, FactorStrength, Refusal, Timestamp};
 
 const PAGE: Page = Page::LostDevice;
 
-pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).require_enrolment().sign_in_steps()
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).sign_in_steps().require_enrolment()
 }
 
 /// The view model of the page.

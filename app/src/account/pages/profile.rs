@@ -11,16 +11,16 @@ use postern_core::model::{Refusal, Timestamp};
 
 const PAGE: Page = Page::Profile;
 
-pub fn routes() -> Routes {
+pub fn routes() -> GuardedRoutes {
     Routes::new()
         .account_page(PAGE, load_page)
-        .require_enrolment()
         .form::<SetName>(PAGE, &[field!(SetName.display_name)])
         .with_summary(summarize_set_name)
         .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
         .with_summary(summarize_release_address)
         .form::<ExportData>(PAGE, &[])
         .with_summary(summarize_export)
+        .require_enrolment()
 }
 
 /// The view model of the page.

@@ -21,14 +21,14 @@ const PAGE: Page = Page::Clients;
 /// Path prefix, under `/forms`, for this page's email verification forms.
 const FORM_SCOPE: &str = "clients";
 
-pub fn routes() -> Routes {
+pub fn routes() -> GuardedRoutes {
     email::forms(FORM_SCOPE, PAGE, CodeForm::ApiKeys)
         .page(PAGE, load_page)
-        .require_enrolment()
         .form::<RequestKey>(PAGE, &[])
         .form::<SetStatus>(PAGE, &[])
         .form::<Keep>(PAGE, &[field!(Keep.client)])
         .with_summary(summarize_keep)
+        .require_enrolment()
 }
 
 pub enum Stage {

@@ -13,6 +13,6 @@ use crate::ui::path::Page;
 use postern_core::rules::features::Availability;
 
 pub fn routes(availability: Availability) -> Routes {
-    let own_keys = keys::routes().merge(secret::routes()).restrict(availability, Page::Clients);
-    Routes::from_iter([own_keys, disable::routes(), rotate::routes()])
+    let own_keys = secret::routes().merge_guarded(keys::routes()).restrict(availability, Page::Clients);
+    disable::routes().merge(rotate::routes()).merge_guarded(own_keys)
 }

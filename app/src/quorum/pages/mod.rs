@@ -20,6 +20,6 @@ use crate::ui::path::Page;
 pub(super) fn routes(quorum: Quorum, streams: events::Streams) -> Routes {
     let availability = quorum.backend.settings.features.quorum;
     let deal = deal::routes().restrict(availability, Page::Quorum);
-    let pages = deal.merge(request::routes(availability)).merge(session::routes()).merge(drill::routes());
+    let pages = request::routes(availability).merge_guarded(deal).merge(session::routes()).merge(drill::routes());
     pages.provide(quorum.clone()).merge(events::routes(quorum, streams))
 }

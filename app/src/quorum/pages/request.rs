@@ -17,7 +17,9 @@ pub fn routes(availability: Availability) -> Routes {
     let redeal = Routes::new()
         .public_page(Page::Redeal, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
         .public_form::<RequestRedeal>();
-    codes.restrict(availability, Page::QuorumRequest).merge(redeal.restrict(availability, Page::Redeal))
+    Routes::new()
+        .merge_guarded(codes.restrict(availability, Page::QuorumRequest))
+        .merge_guarded(redeal.restrict(availability, Page::Redeal))
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]

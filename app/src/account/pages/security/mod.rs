@@ -23,8 +23,8 @@ use postern_core::model::{AdminToken, FactorStrength, Refusal, Timestamp};
 
 const PAGE: Page = Page::Security;
 
-pub fn routes() -> Routes {
-    Routes::new().account_page(PAGE, load_page).require_enrolment().merge(methods::routes()).merge(devices::routes())
+pub fn routes() -> GuardedRoutes {
+    Routes::new().account_page(PAGE, load_page).merge(methods::routes()).merge(devices::routes()).require_enrolment()
 }
 
 /// The view model of the page.
