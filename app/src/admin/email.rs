@@ -15,7 +15,7 @@ use super::service::AdminService;
 use super::tables;
 use super::views::AccountSummary;
 use crate::audit::{Action, AuditEvent, Subject};
-use crate::users::AccountStatus;
+use crate::users::StatusFilter;
 use crate::{email, i18n};
 
 /// The rate limit on the test emails of one operator.
@@ -49,7 +49,7 @@ impl AdminService {
     /// Fails if the operator may not read accounts.
     pub async fn rejected_invitations(&self) -> Result<RejectedInvitations> {
         self.require(ReadAccounts)?;
-        let query = AccountQuery { status: Some(AccountStatus::Rejected.name().to_owned()), ..AccountQuery::default() };
+        let query = AccountQuery { status: Some(StatusFilter::Rejected.name().to_owned()), ..AccountQuery::default() };
         let page = self.find_people(&query, None, MAX_NAMED).await?;
         Ok(RejectedInvitations { count: page.total, first: self.load_summaries(&page.ids).await? })
     }

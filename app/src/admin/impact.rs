@@ -13,7 +13,8 @@ use utoipa::ToSchema;
 use super::error::{self, AdminRefusal};
 use super::service::AdminService;
 use crate::applications::{AccessVerdict, Application, Groups, Principal, ProxyConnection};
-use crate::users::records::{PersonRow, Standing};
+use crate::users::AccountState;
+use crate::users::records::PersonRow;
 
 /// How many people of each kind are named.
 const MAX_LISTED: usize = 1_000;
@@ -106,11 +107,11 @@ impl AdminService {
         let now = self.backend.now();
         let mut coverage = LevelCoverage::default();
         let count = |_, row: &PersonRow| {
-            if row.standing != Standing::Disabled
+            if row.standing.state != AccountState::Disabled
                 && let Some(principal) = Principal::of_row(row, catalog.groups(), &self.backend.settings, now)
                 && requirement.for_account(&principal.address, &principal.groups).is_some()
             {
-                if row.standing == Standing::Invited {
+                if row.standing.state == AccountState::Invited {
                     coverage.invited += 1;
                     return;
                 }
@@ -145,7 +146,7 @@ impl AdminService {
         }
         let now = self.backend.now();
         let add = |id, row: &PersonRow| {
-            if row.standing != Standing::Disabled
+            if row.standing.state != AccountState::Disabled
                 && let Some(principal) = Principal::of_row(row, groups, &self.backend.settings, now)
             {
                 impact.add_restrictions(id, row, &principal, &differences, now);
@@ -195,13 +196,13 @@ impl Impact {
             lacks_factor |= matches!(after, AccessVerdict::LevelTooLow { .. });
             if let AccessVerdict::LevelTooLow { level, .. } = after
                 && after != before
-                && row.standing != Standing::Invited
+                && row.standing.state != AccountState::Invited
             {
                 self.needed_level = self.needed_level.max(level);
                 out_of_reach.push(difference);
             }
         }
-        if row.standing == Standing::Invited {
+        if row.standing.state == AccountState::Invited {
             self.invited += usize::from(is_admitted || lacks_factor);
         } else {
             self.ready += usize::from(is_admitted && !lacks_factor);

@@ -9,14 +9,14 @@ use super::last_email::LastEmail;
 use super::operation::parse;
 use super::service::{AccountRef, AdminService};
 use super::views::{
-    AccountPage, AccountState, AccountSummary, AccountView, DisabledBy, EventView, FactorView, PAGE_SIZE, SessionView,
+    AccountPage, AccountSummary, AccountView, DisabledBy, EventView, FactorView, PAGE_SIZE, SessionView,
 };
 use crate::applications::{AccessVerdict, Catalog, Groups, Principal};
 use crate::directory::LinkView;
 use crate::hardware_tokens::HardwareTokens;
 use crate::import::non_blank;
 use crate::users::records::{EmailRecord, PeopleCursor};
-use crate::users::{AccountFilter, AccountSort, AccountStatus, FoundAccount, PeoplePage, address_of};
+use crate::users::{AccountFilter, AccountSort, AccountState, FoundAccount, PeoplePage, StatusFilter, address_of};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes, security_key};
@@ -51,7 +51,7 @@ pub struct AccountQuery {
 
 impl AccountQuery {
     fn parse(&self, groups: &Groups) -> Result<AccountFilter, AdminRefusal> {
-        let status = |name| AccountStatus::ALL.into_iter().find(|status| status.name() == name);
+        let status = |name| StatusFilter::ALL.into_iter().find(|status| status.name() == name);
         let status =
             non_blank(self.status.as_ref()).map(|name| status(name).ok_or_else(|| AdminRefusal::invalid("status")));
         let group = non_blank(self.group.as_ref()).map(|name| parse(name, "group")).transpose()?;

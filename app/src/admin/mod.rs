@@ -84,8 +84,8 @@ pub use reminders::Reminder;
 pub use service::{AccountRef, AdminService};
 pub use tables::LogFilter;
 pub use views::{
-    AccountPage, AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView,
-    FactorView, HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
+    AccountPage, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView,
+    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
     SignInMethod, TokenImportReport,
 };
 

@@ -8,7 +8,7 @@ use super::error::Result;
 use super::service::{AdminService, has_confirmed_key};
 use super::tables;
 use crate::audit::{DailyCounts, Usage};
-use crate::users::{self, AccountFilter, AccountOrder, AccountStatus, Coverage, FoundAccount};
+use crate::users::{self, AccountFilter, AccountOrder, Coverage, FoundAccount, StatusFilter};
 
 /// How many people without a second factor are named.
 const MAX_NAMED: usize = 3;
@@ -42,7 +42,7 @@ impl AdminService {
         self.catch_up().await;
         let now = self.backend.now();
         let catalog = self.registry.current().await?;
-        let filter = AccountFilter { status: Some(AccountStatus::NotEnrolled), ..AccountFilter::default() };
+        let filter = AccountFilter { status: Some(StatusFilter::NotEnrolled), ..AccountFilter::default() };
         let not_enrolled = self.people.page(&filter, AccountOrder::Name.into(), None, MAX_NAMED).await?;
         Ok(Overview {
             days: self.audit.daily_counts().await?,

@@ -12,7 +12,7 @@ use super::bulk::BulkAction;
 use super::error::Result;
 use super::inspect::AccountQuery;
 use super::service::AdminService;
-use super::views::{AccountState, AccountSummary, PAGE_SIZE};
+use super::views::{AccountSummary, PAGE_SIZE};
 use crate::users::records::strongest_factor;
 use crate::users::{AccountOrder, FoundAccount, StatusCounts};
 
@@ -111,17 +111,12 @@ fn to_csv(people: Vec<ListedPerson>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     for ListedPerson { account, level, last_sign_in, .. } in people {
         let groups: Vec<&str> = account.groups.iter().map(GroupName::as_str).collect();
-        let status = match account.state {
-            AccountState::Invited => "invited",
-            AccountState::Active => "active",
-            AccountState::Disabled => "disabled",
-        };
         let cells = [
             account.address.address,
             account.display_name.unwrap_or_default(),
             account.user_name,
             groups.join(";"),
-            status.to_owned(),
+            account.state.name().to_owned(),
             level.map(|level| level.to_string()).unwrap_or_default(),
             account.role.map(Role::name).unwrap_or_default().to_owned(),
             last_sign_in.map(Timestamp::rfc3339).unwrap_or_default(),

@@ -10,7 +10,7 @@ use crate::applications::{ApplicationVerdict, Groups};
 use crate::directory::LinkView;
 use crate::import::FileProblem;
 use crate::oidc::DeviceView;
-use crate::users::{FoundAccount, address_of};
+use crate::users::{AccountState, FoundAccount, address_of};
 use postern_core::model::{
     Account, AdminToken, DisplayAddress, GroupName, Role, Secret, SendLimit, Timestamp, User, UserId,
 };
@@ -26,30 +26,6 @@ struct AddressMembers {
     address: String,
     /// The email address with its domain in Punycode.
     ascii_address: String,
-}
-
-/// The stage of an account's life.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum AccountState {
-    /// The person has never signed in.
-    Invited,
-    /// The person has signed in.
-    Active,
-    /// An operator or the directory has disabled the account.
-    Disabled,
-}
-
-impl AccountState {
-    pub(super) fn of(user: &User) -> Self {
-        if user.is_disabled() {
-            Self::Disabled
-        } else if user.is_invited() {
-            Self::Invited
-        } else {
-            Self::Active
-        }
-    }
 }
 
 /// Who has disabled an account. Neither can enable it for the other.

@@ -13,8 +13,8 @@ use super::application::{Application, Connection, UpcomingLevel};
 use super::catalog::Catalog;
 use super::groups::Groups;
 use crate::backend::Settings;
-use crate::users::address_of;
-use crate::users::records::{PersonRow, Standing};
+use crate::users::records::PersonRow;
+use crate::users::{AccountState, address_of};
 
 /// What access rules know about an account.
 #[derive(Clone, Debug)]
@@ -65,16 +65,12 @@ impl Principal {
 
     /// Returns the account of a row in the list of people, as if it had just proved its address. For previews only.
     pub(crate) fn of_row(row: &PersonRow, groups: &Groups, settings: &Settings, now: Timestamp) -> Option<Self> {
-        let strongest = match row.standing {
-            Standing::WithKey => FactorStrength::Key,
-            Standing::WithCode => FactorStrength::Code,
-            Standing::NotEnrolled | Standing::Invited | Standing::Disabled => FactorStrength::Mail,
-        };
+        let strongest = row.standing.strongest;
         let has_second_factor = strongest > FactorStrength::Mail;
         Some(Self {
             address: row.addresses.first()?.parse().ok()?,
             groups: groups.names(&row.groups),
-            is_disabled: row.standing == Standing::Disabled,
+            is_disabled: row.standing.state == AccountState::Disabled,
             mailbox_verified_at: Some(now),
             has_second_factor,
             has_unapproved_key: false,

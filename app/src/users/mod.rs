@@ -14,6 +14,7 @@
 //! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the user; the other
 //! is a commit that consumes the code, records the proof, resets the count and appends the event.
 
+mod account_state;
 mod activity;
 mod admission;
 mod api_keys;
@@ -37,6 +38,7 @@ mod unique;
 pub(crate) mod user_names;
 mod verification;
 
+pub use account_state::AccountState;
 pub use activity::ActivityLog;
 pub(crate) use activity::{AuthEvent, log, log_result};
 pub use admission::Invitee;
@@ -52,7 +54,7 @@ pub(crate) use effects::Effects;
 pub use factors::{FACTOR_NAME_FIELD, checked_display_name, checked_name};
 pub(crate) use last_email::stage_queued_email;
 pub(crate) use people::{AccountFilter, PeoplePage};
-pub use people::{AccountOrder, AccountSort, AccountStatus, Coverage, People, StatusCounts};
+pub use people::{AccountOrder, AccountSort, Coverage, People, StatusCounts, StatusFilter};
 pub(crate) use rebuild::last_written;
 pub(crate) use records::has_unverified_address;
 pub use repository::UserRepository;

@@ -12,53 +12,51 @@ use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::engine::{InternalError, Transaction};
-use postern_core::model::{EmailAddress, GroupId, Timestamp, UserId};
+use postern_core::model::{EmailAddress, FactorStrength, GroupId, Timestamp, UserId};
 use postern_core::port::{Key, Revision, StoreError};
 use strum::IntoStaticStr;
 use tokio::sync::{Mutex, MutexGuard};
 
-use super::records::{PeopleCursor, PersonRow, Standing};
+use super::account_state::{AccountState, Standing};
+use super::records::{PeopleCursor, PersonRow};
 use super::tables;
 use crate::backend::Backend;
 
-/// A state that accounts can be listed by.
+/// What the `status` of a list selects: the accounts in a state, or those that may need attention.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AccountStatus {
-    /// Enabled, and has never signed in.
-    Invited,
-    /// Enabled, and has signed in.
-    Active,
+pub enum StatusFilter {
+    State(AccountState),
     /// Active, and without a usable second factor.
     NotEnrolled,
-    Disabled,
     HasRole,
     /// Invited, and the mail server has rejected the invitation.
     Rejected,
 }
 
-impl AccountStatus {
+impl StatusFilter {
+    pub const INVITED: Self = Self::State(AccountState::Invited);
+    pub const ACTIVE: Self = Self::State(AccountState::Active);
+    pub const DISABLED: Self = Self::State(AccountState::Disabled);
+
     pub const ALL: [Self; 6] =
-        [Self::Invited, Self::Active, Self::NotEnrolled, Self::Disabled, Self::HasRole, Self::Rejected];
+        [Self::INVITED, Self::ACTIVE, Self::NotEnrolled, Self::DISABLED, Self::HasRole, Self::Rejected];
 
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Invited => "invited",
-            Self::Active => "active",
+            Self::State(state) => state.name(),
             Self::NotEnrolled => "not-enrolled",
-            Self::Disabled => "disabled",
             Self::HasRole => "has-role",
             Self::Rejected => "rejected",
         }
     }
 
     fn applies_to(self, row: &PersonRow) -> bool {
+        let Standing { state, strongest } = row.standing;
         match self {
-            Self::Invited => row.standing == Standing::Invited,
-            Self::Active => !matches!(row.standing, Standing::Invited | Standing::Disabled),
-            Self::NotEnrolled => row.standing == Standing::NotEnrolled,
-            Self::Disabled => row.standing == Standing::Disabled,
+            Self::State(wanted) => state == wanted,
+            Self::NotEnrolled => state == AccountState::Active && strongest == FactorStrength::Mail,
             Self::HasRole => row.has_role,
-            Self::Rejected => row.standing == Standing::Invited && row.is_rejected,
+            Self::Rejected => state == AccountState::Invited && row.is_rejected,
         }
     }
 }
@@ -127,10 +125,10 @@ impl AccountOrder {
         match self {
             Self::Newest => (-row.created_at.as_millis(), "", id),
             Self::Address => (0, &row.address, id),
-            Self::LastSignIn if row.standing == Standing::Invited => (i64::MAX, name, id),
+            Self::LastSignIn if row.standing.state == AccountState::Invited => (i64::MAX, name, id),
             Self::LastSignIn => (-row.last_sign_in.as_millis(), name, id),
-            Self::Status | Self::Level if row.standing == Standing::Disabled => (i64::MAX, name, id),
-            Self::Status | Self::Level if row.standing == Standing::Invited => (i64::MAX - 1, name, id),
+            Self::Status | Self::Level if row.standing.state == AccountState::Disabled => (i64::MAX, name, id),
+            Self::Status | Self::Level if row.standing.state == AccountState::Invited => (i64::MAX - 1, name, id),
             Self::Name | Self::Status => (0, name, id),
             Self::Level => (level(row).map_or(0, i64::from), name, id),
         }
@@ -138,13 +136,8 @@ impl AccountOrder {
 }
 
 /// Returns the level that an active account can reach, 1 to 3.
-const fn level(row: &PersonRow) -> Option<u8> {
-    match row.standing {
-        Standing::NotEnrolled => Some(1),
-        Standing::WithCode => Some(2),
-        Standing::WithKey => Some(3),
-        Standing::Invited | Standing::Disabled => None,
-    }
+fn level(row: &PersonRow) -> Option<u8> {
+    (row.standing.state == AccountState::Active).then(|| row.standing.strongest.level())
 }
 
 /// Selects accounts. All conditions must hold.
@@ -153,7 +146,7 @@ pub(crate) struct AccountFilter {
     /// An id, or words that are each a part of the name, the user name, or a current or former address.
     pub search: Option<String>,
     pub group: Option<GroupId>,
-    pub status: Option<AccountStatus>,
+    pub status: Option<StatusFilter>,
     /// Selects the active accounts whose best factor gives this level.
     pub level: Option<u8>,
     /// Whether to select only accounts with an invitation that was neither accepted nor revoked.
@@ -195,19 +188,19 @@ pub(crate) struct PeoplePage {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct StatusCounts {
     pub all: usize,
-    /// In the order of [`AccountStatus::ALL`].
-    pub by_status: [usize; AccountStatus::ALL.len()],
+    /// In the order of [`StatusFilter::ALL`].
+    pub by_status: [usize; StatusFilter::ALL.len()],
 }
 
 impl StatusCounts {
-    pub fn of(&self, status: AccountStatus) -> usize {
-        let mut counts = AccountStatus::ALL.into_iter().zip(self.by_status);
+    pub fn of(&self, status: StatusFilter) -> usize {
+        let mut counts = StatusFilter::ALL.into_iter().zip(self.by_status);
         counts.find(|(other, _)| *other == status).map_or(0, |(_, count)| count)
     }
 
     fn add(&mut self, row: &PersonRow) {
         self.all += 1;
-        for (count, status) in self.by_status.iter_mut().zip(AccountStatus::ALL) {
+        for (count, status) in self.by_status.iter_mut().zip(StatusFilter::ALL) {
             *count += usize::from(status.applies_to(row));
         }
     }
@@ -345,12 +338,12 @@ impl People {
     pub async fn coverage(&self) -> Result<Coverage, InternalError> {
         let mut coverage = Coverage::default();
         for (_, row) in rows(&self.refresh().await?) {
-            match row.standing {
-                Standing::WithKey => coverage.with_key += 1,
-                Standing::WithCode => coverage.with_code += 1,
-                Standing::NotEnrolled => coverage.not_enrolled += 1,
-                Standing::Disabled => coverage.disabled += 1,
-                Standing::Invited => coverage.invited += 1,
+            match (row.standing.state, row.standing.strongest) {
+                (AccountState::Active, FactorStrength::Key) => coverage.with_key += 1,
+                (AccountState::Active, FactorStrength::Code) => coverage.with_code += 1,
+                (AccountState::Active, FactorStrength::Mail) => coverage.not_enrolled += 1,
+                (AccountState::Disabled, _) => coverage.disabled += 1,
+                (AccountState::Invited, _) => coverage.invited += 1,
             }
         }
         Ok(coverage)
@@ -369,8 +362,7 @@ impl People {
 
     /// Returns at least those active accounts that can expire and have not signed in since `time`.
     pub(crate) async fn absent_since(&self, time: Timestamp) -> Result<Vec<UserId>, InternalError> {
-        let can_expire =
-            |row: &PersonRow| !row.has_role && row.entry.is_none() && AccountStatus::Active.applies_to(row);
+        let can_expire = |row: &PersonRow| !row.has_role && row.entry.is_none() && StatusFilter::ACTIVE.applies_to(row);
         self.select(|row| row.last_sign_in <= time && can_expire(row)).await
     }
 

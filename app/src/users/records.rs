@@ -14,6 +14,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::audit::Actor;
 
+use super::account_state::{AccountState, Standing};
+
 const MILLIS_PER_DAY: i64 = 24 * 60 * 60 * 1_000;
 
 /// The account that has an address, can restore it, or reserves it.
@@ -30,16 +32,6 @@ pub(crate) struct CredentialEntry {
     pub user: UserId,
     /// Whether the key was removed. Such a tombstone tells a removed passkey from one that the store has never seen.
     pub is_removed: bool,
-}
-
-/// What lists show an account as.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Standing {
-    Invited,
-    NotEnrolled,
-    WithCode,
-    WithKey,
-    Disabled,
 }
 
 /// What an account is searched, filtered and sorted by. Texts are in lower case.
@@ -111,17 +103,9 @@ pub(crate) fn has_unverified_address(user: &User) -> bool {
 }
 
 fn standing(user: &User) -> Standing {
-    if user.is_disabled() {
-        Standing::Disabled
-    } else if user.is_invited() {
-        Standing::Invited
-    } else {
-        match strongest_factor(user) {
-            FactorStrength::Key => Standing::WithKey,
-            FactorStrength::Code => Standing::WithCode,
-            FactorStrength::Mail => Standing::NotEnrolled,
-        }
-    }
+    let state = AccountState::of(user);
+    let strongest = if state == AccountState::Active { strongest_factor(user) } else { FactorStrength::Mail };
+    Standing { state, strongest }
 }
 
 /// Returns the strength of the best factor that the account can use.

@@ -12,11 +12,12 @@ use super::{
     Frame, Totals, api_tokens, applications, audit, directory, groups, hardware_tokens, no_access, overview, people,
     person, settings,
 };
-use crate::admin::{AccountState, AccountSummary, MailStatus};
+use crate::admin::{AccountSummary, MailStatus};
 use crate::directory::{LinkStatus, LinkView};
 use crate::settings::Settings;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::users::AccountState;
 
 pub fn samples(samples: &mut Samples) {
     let frame = |page, role: Role| Frame {

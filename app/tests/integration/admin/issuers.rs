@@ -1,8 +1,8 @@
 //! Invited accounts, and what ends with the operator who issued it (rule 16 of the account policy).
 
-use postern_app::admin::{AccountState, AdminRefusal, AdminService, AuditQuery, Reason};
+use postern_app::admin::{AdminRefusal, AdminService, AuditQuery, Reason};
 use postern_app::backend::Settings;
-use postern_app::users::Invitee;
+use postern_app::users::{AccountState, Invitee};
 use postern_core::model::{Language, Network, Refusal, Role, Secret};
 
 use super::roles::operator;

@@ -2,7 +2,7 @@
 
 use futures::TryStreamExt as _;
 use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal, ListedPerson};
-use postern_app::users::{AccountStatus, Invitee};
+use postern_app::users::{Invitee, StatusFilter};
 use postern_core::model::Language;
 
 use crate::harness::accounts::{BOB, HOUR, MINUTE, email_account, with_totp};
@@ -132,8 +132,7 @@ async fn counts_of_statuses_follow_every_filter_but_the_status() {
     invite(&app, "zoe@elsewhere.test", "Zoe").await;
     let query = AccountQuery { status: Some("invited".to_owned()), ..search("@example") };
     let list = app.portal.admin.list_people(&query, None).await.done();
-    let counts =
-        [AccountStatus::Active, AccountStatus::Invited, AccountStatus::NotEnrolled].map(|it| list.counts.of(it));
+    let counts = [StatusFilter::ACTIVE, StatusFilter::INVITED, StatusFilter::NotEnrolled].map(|it| list.counts.of(it));
     assert_eq!((list.total, list.counts.all, counts), (1, 2, [1, 1, 0]));
 
     for (level, expected) in [("1", &[][..]), ("2", &[ADA]), ("3", &[])] {

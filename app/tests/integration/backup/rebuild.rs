@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use postern_app::admin::{AccountQuery, AccountState};
+use postern_app::admin::AccountQuery;
 use postern_app::maintenance::Snapshot;
-use postern_app::users::{Invitee, tables};
+use postern_app::users::{AccountState, Invitee, tables};
 use postern_core::model::{Language, Refusal, Secret, UserId};
 use postern_testing::MemoryStore;
 

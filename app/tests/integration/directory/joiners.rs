@@ -1,7 +1,8 @@
 //! Entries that get a new account.
 
-use postern_app::admin::{AccountState, AdminRefusal, DirectoryRequest};
+use postern_app::admin::{AdminRefusal, DirectoryRequest};
 use postern_app::directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
+use postern_app::users::AccountState;
 use postern_core::model::Refusal;
 
 use super::{account, connect, count_accounts, follow_ada_and_bob, groups_of, kinds, problems, status};

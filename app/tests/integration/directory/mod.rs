@@ -10,8 +10,9 @@ mod races;
 mod runs;
 mod views;
 
-use postern_app::admin::{AccountQuery, AccountState, AccountView, DirectoryRequest};
+use postern_app::admin::{AccountQuery, AccountView, DirectoryRequest};
 use postern_app::directory::{ChangeKind, DirectoryStatus, EntryProblemKind, PlannedChange, Report};
+use postern_app::users::AccountState;
 
 use crate::harness::accounts::BOB;
 use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp};

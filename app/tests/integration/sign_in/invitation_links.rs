@@ -1,7 +1,7 @@
 //! The link in an invitation, which stands in for the first email code.
 
-use postern_app::admin::{AccountState, AdminService};
-use postern_app::users::Invitee;
+use postern_app::admin::AdminService;
+use postern_app::users::{AccountState, Invitee};
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountState, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView,
-    HardwareTokenView, Invitation, IssuedRecoveryLink, Reason,
+    AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView, HardwareTokenView,
+    Invitation, IssuedRecoveryLink, Reason,
 };
 use postern_app::applications::{AccessVerdict, ApplicationVerdict};
 use postern_app::audit::Verification;
@@ -13,6 +13,7 @@ use postern_app::directory::{LinkStatus, LinkView};
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_app::oidc::DeviceView;
 use postern_app::setup::IssuedSetupLink;
+use postern_app::users::AccountState;
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{ApiKey, DisplayAddress, GroupName, Role, Secret, SendLimit};
 use serde::Serialize;

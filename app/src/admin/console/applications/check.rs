@@ -6,10 +6,11 @@ use crate::admin::console::components::{
     person_url,
 };
 use crate::admin::console::{Frame, load, requested_id};
-use crate::admin::{AccountPage, AccountState, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{AccountPage, AdminService, ApplicationView, ConnectionKind, Result};
 use crate::applications::AccessVerdict;
 use crate::oidc::Claims;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminCheckAccess;
 

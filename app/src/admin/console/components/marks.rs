@@ -3,9 +3,9 @@
 use postern_core::model::Timestamp;
 
 use super::urls::{application_url, person_url};
-use crate::admin::AccountState;
 use crate::i18n;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 /// A quiet number after a label.
 #[component]

@@ -1,10 +1,10 @@
 //! Fields for choosing groups and people.
 
 use super::forms::CheckboxChip;
-use crate::admin::{AccountPage, AccountQuery, AccountState, AccountSummary, AdminService, GroupView, Result};
+use crate::admin::{AccountPage, AccountQuery, AccountSummary, AdminService, GroupView, Result};
 use crate::i18n;
 use crate::ui::prelude::*;
-use crate::users::AccountOrder;
+use crate::users::{AccountOrder, AccountState};
 
 /// With more groups than this, those that are not chosen are in a disclosure with a search.
 const MAX_VISIBLE_GROUPS: usize = 12;

@@ -7,8 +7,9 @@ use crate::admin::console::components::{
     Banner, Confirmation, ConsolePage, Panel, PersonLink, SCRIPTS, group_url, url,
 };
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::{AccountState, AccountSummary, AdminService, GroupDetails, GroupView, Result};
+use crate::admin::{AccountSummary, AdminService, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminDeleteGroup;
 

@@ -8,10 +8,9 @@ use crate::admin::console::components::{
     Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{
-    AccountPage, AccountState, AccountSummary, AdminService, GroupApplication, GroupDetails, GroupView, Result,
-};
+use crate::admin::{AccountPage, AccountSummary, AdminService, GroupApplication, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminGroup;
 

@@ -7,9 +7,10 @@ use super::{delete, details, edit, list, members};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{ConsolePage, GroupPicker};
 use crate::admin::console::samples::{link, summary};
-use crate::admin::{AccountPage, AccountState, AccountSummary, GroupApplication, GroupDetails, GroupView};
+use crate::admin::{AccountPage, AccountSummary, GroupApplication, GroupDetails, GroupView};
 use crate::ui::prelude::*;
 use crate::ui::samples::Samples;
+use crate::users::AccountState;
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {

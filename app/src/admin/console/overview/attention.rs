@@ -15,7 +15,7 @@ use crate::admin::status_api::BackupStatus;
 use crate::directory;
 use crate::i18n::{self, Message};
 use crate::ui::prelude::*;
-use crate::users::AccountStatus;
+use crate::users::StatusFilter;
 
 /// From this age on, the chart of a demo has a noticeable gap.
 const OLD_SAMPLE_HISTORY: Duration = Duration::from_hours(7 * 24);
@@ -129,7 +129,7 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
             NavLink::new(t!("console-problem-rejected", "correct"), person_url(&first.id))
         }
         1 => NavLink::new(t!("console-problem-rejected", "reply"), person_url(&first.id)),
-        _ => NavLink::new(t!("console-overview-show-people"), people_url(AccountStatus::Rejected)),
+        _ => NavLink::new(t!("console-overview-show-people"), people_url(StatusFilter::Rejected)),
     };
     let count = rejected.count;
     let addresses: Vec<_> = rejected.first.iter().map(|person| person.address.ascii_address.clone()).collect();
@@ -146,7 +146,7 @@ fn rejected_invitations(frame: &Frame, rejected: &RejectedInvitations) -> Option
 
 fn not_enrolled(frame: &Frame, overview: &Overview) -> Option<Problem> {
     let count = overview.coverage.not_enrolled;
-    let status = AccountStatus::NotEnrolled;
+    let status = StatusFilter::NotEnrolled;
     let action = if frame.has(Permission::SupportAccounts) {
         let href = url(Page::AdminBulkAction, &[("action", "remind"), ("status", status.name()), ("all", "yes")]);
         NavLink::new(t!("console-problem-not-enrolled", "action"), href)

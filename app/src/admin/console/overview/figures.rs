@@ -11,7 +11,7 @@ use crate::admin::overview::Overview;
 use crate::audit::DailyCounts;
 use crate::i18n;
 use crate::ui::prelude::*;
-use crate::users::{AccountStatus, Coverage};
+use crate::users::{Coverage, StatusFilter};
 
 struct Figure {
     label: String,
@@ -22,17 +22,17 @@ struct Figure {
     detail_href: Option<String>,
 }
 
-pub fn people_url(status: AccountStatus) -> String {
+pub fn people_url(status: StatusFilter) -> String {
     url(Page::AdminPeople, &[("status", status.name())])
 }
 
 /// Returns the URL of the list of active people, with a line on how to grant a role.
 pub fn add_administrator_url() -> String {
-    format!("{}&help=role", people_url(AccountStatus::Active))
+    format!("{}&help=role", people_url(StatusFilter::ACTIVE))
 }
 
 fn level_url(level: u8) -> String {
-    url(Page::AdminPeople, &[("status", AccountStatus::Active.name()), ("level", &level.to_string())])
+    url(Page::AdminPeople, &[("status", StatusFilter::ACTIVE.name()), ("level", &level.to_string())])
 }
 
 pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
@@ -42,9 +42,9 @@ pub fn view(frame: &Frame, overview: &Overview) -> AnyView {
         Figure {
             label: t!("console-figure-active"),
             value: i18n::number(active),
-            href: Some(people_url(AccountStatus::Active)),
+            href: Some(people_url(StatusFilter::ACTIVE)),
             detail: t_count!("console-figure-active", "invited", count = invited),
-            detail_href: (invited > 0).then(|| people_url(AccountStatus::Invited)),
+            detail_href: (invited > 0).then(|| people_url(StatusFilter::INVITED)),
         },
         Figure {
             label: t!("console-figure-passkey"),
@@ -122,6 +122,6 @@ pub fn enrolment_panel(coverage: Coverage) -> AnyView {
     ];
     let note = t_count!("console-enrolment", "note", count = active).into_any();
     let actions =
-        view! { <a href=people_url(AccountStatus::Active)>{t!("console-overview-show-people")}</a> }.into_any();
+        view! { <a href=people_url(StatusFilter::ACTIVE)>{t!("console-overview-show-people")}</a> }.into_any();
     view! { <Panel title note actions is_padded=true><ShareBar shares /></Panel> }.into_any()
 }

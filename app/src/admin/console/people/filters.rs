@@ -7,20 +7,20 @@ use super::list_query::ListQuery;
 use crate::admin::GroupView;
 use crate::admin::console::components::{AppliedFilter, Chips, Filters, Menu, NavLink, Search, Trigger};
 use crate::ui::prelude::*;
-use crate::users::{AccountOrder, AccountSort, AccountStatus, StatusCounts};
+use crate::users::{AccountOrder, AccountSort, StatusCounts, StatusFilter};
 
 /// How many groups a menu lists. The page of each group leads to the list too.
 const MAX_GROUPS: usize = 50;
 
 pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -> AnyView {
-    let statuses = |statuses: &[AccountStatus]| -> Vec<NavLink> {
+    let statuses = |statuses: &[StatusFilter]| -> Vec<NavLink> {
         statuses.iter().map(|status| status_choice(query, *status, counts)).collect()
     };
     let all = NavLink::new(t!("console-all"), query.with("status", "")).count(counts.all);
     let mut first = vec![all.current(query.status.is_empty())];
-    first.extend(statuses(&[AccountStatus::Active, AccountStatus::Invited]));
-    let second = statuses(&[AccountStatus::Disabled, AccountStatus::NotEnrolled]);
-    let rare = statuses(&[AccountStatus::Rejected, AccountStatus::HasRole]);
+    first.extend(statuses(&[StatusFilter::ACTIVE, StatusFilter::INVITED]));
+    let second = statuses(&[StatusFilter::DISABLED, StatusFilter::NotEnrolled]);
+    let rare = statuses(&[StatusFilter::Rejected, StatusFilter::HasRole]);
     let levels = level_choices(query);
     let groups = group_choices(query, groups);
     let applied = applied_filters(query, &second, &rare, &levels);
@@ -41,18 +41,18 @@ pub fn filters(query: &ListQuery, counts: &StatusCounts, groups: &[GroupView]) -
     .into_any()
 }
 
-fn status_label(status: AccountStatus) -> String {
+fn status_label(status: StatusFilter) -> String {
     match status {
-        AccountStatus::Invited => t!("console-people-status", "invited"),
-        AccountStatus::Active => t!("console-people-status", "active"),
-        AccountStatus::NotEnrolled => t!("console-people-status", "not-enrolled"),
-        AccountStatus::Disabled => t!("console-people-status", "disabled"),
-        AccountStatus::HasRole => t!("console-people-status", "has-role"),
-        AccountStatus::Rejected => t!("console-people-status", "rejected"),
+        StatusFilter::INVITED => t!("console-people-status", "invited"),
+        StatusFilter::ACTIVE => t!("console-people-status", "active"),
+        StatusFilter::NotEnrolled => t!("console-people-status", "not-enrolled"),
+        StatusFilter::DISABLED => t!("console-people-status", "disabled"),
+        StatusFilter::HasRole => t!("console-people-status", "has-role"),
+        StatusFilter::Rejected => t!("console-people-status", "rejected"),
     }
 }
 
-fn status_choice(query: &ListQuery, status: AccountStatus, counts: &StatusCounts) -> NavLink {
+fn status_choice(query: &ListQuery, status: StatusFilter, counts: &StatusCounts) -> NavLink {
     let choice = NavLink::new(status_label(status), query.with("status", status.name()));
     choice.count(counts.of(status)).current(query.status == status.name())
 }

@@ -13,10 +13,10 @@ use crate::admin::console::components::{
 };
 use crate::admin::console::email::LastEmailStatus;
 use crate::admin::console::{Frame, load, query_string};
-use crate::admin::{AccountState, AdminService, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
+use crate::admin::{AdminService, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;
-use crate::users::{AccountOrder, AccountSort};
+use crate::users::{AccountOrder, AccountSort, AccountState};
 
 const PAGE: Page = Page::AdminPeople;
 

@@ -10,13 +10,13 @@ use super::{bulk_result, import, invite, list, release};
 use crate::admin::console::Frame;
 use crate::admin::console::components::ConsolePage;
 use crate::admin::{
-    AccountState, AccountSummary, AdminRefusal, BulkAction, BulkEntry, BulkPreview, EmailStatus, GroupView,
-    ImportPreview, Invitation, InvitationReport, LastEmail, ListedPerson, PeopleList, PlannedInvitation, Skip,
+    AccountSummary, AdminRefusal, BulkAction, BulkEntry, BulkPreview, EmailStatus, GroupView, ImportPreview,
+    Invitation, InvitationReport, LastEmail, ListedPerson, PeopleList, PlannedInvitation, Skip,
 };
 use crate::import::{FileProblem, invalid};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
-use crate::users::StatusCounts;
+use crate::users::{AccountState, StatusCounts};
 
 pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     let mut add = |name: &str, page, role, view: &dyn Fn(Frame) -> AnyView| {

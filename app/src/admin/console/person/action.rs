@@ -7,8 +7,9 @@ use crate::admin::console::components::{NavLink, url};
 use crate::admin::console::{authorize, done, require_to_change};
 use crate::admin::operation::parse;
 use crate::admin::reminders::Reminder;
-use crate::admin::{AccountState, AccountView, AdminService, DisabledBy, Reason, Result, SignInMethod};
+use crate::admin::{AccountView, AdminService, DisabledBy, Reason, Result, SignInMethod};
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 pub fn routes() -> Routes {
     let echoed = [field!(ChangePerson.id), field!(ChangePerson.action), field!(ChangePerson.item)];

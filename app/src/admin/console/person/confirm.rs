@@ -5,9 +5,10 @@ use super::context::{PersonContext, Subpage, factor_name, is_key, is_recovery_co
 use super::directory::with_punycode;
 use crate::admin::console::components::{Banner, Bullets, Confirmation, Panel, names_in_sentence};
 use crate::admin::console::{Frame, load};
-use crate::admin::{AccountState, AdminRefusal, AdminService, DisabledBy, FactorView, Result};
+use crate::admin::{AdminRefusal, AdminService, DisabledBy, FactorView, Result};
 use crate::directory::LinkStatus;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminPersonConfirm;
 

@@ -6,8 +6,9 @@ use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::admin::console::components::{FormPanel, Panel};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
-use crate::admin::{AccountState, AdminRefusal, AdminService, Result};
+use crate::admin::{AdminRefusal, AdminService, Result};
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminPersonDetails;
 

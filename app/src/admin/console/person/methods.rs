@@ -5,10 +5,11 @@ use postern_core::model::Permission::SupportAccounts;
 
 use super::action::PersonAction;
 use super::context::{PersonContext, factor_name, is_key, is_recovery_codes};
+use crate::admin::FactorView;
 use crate::admin::console::components::{EmptyLine, Item, Items, Panel, TimeOrNever, in_one_line, quiet_link, url};
-use crate::admin::{AccountState, FactorView};
 use crate::i18n::SLOT;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 pub fn panel(context: &PersonContext) -> AnyView {
     let account = context.account();

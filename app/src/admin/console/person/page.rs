@@ -12,10 +12,11 @@ use crate::admin::console::components::{
 };
 use crate::admin::console::email::last_email_section;
 use crate::admin::console::{Frame, load};
-use crate::admin::{AccountState, AdminService, Result};
+use crate::admin::{AdminService, Result};
 use crate::i18n::{self, SLOT};
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminPerson;
 

@@ -7,8 +7,9 @@ use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::admin::console::components::{Banner, Checkbox, Confirmation, CopyValue, Panel};
 use crate::admin::console::{Frame, authorize, load};
 use crate::admin::operation::parse;
-use crate::admin::{AccountState, AdminService, Result};
+use crate::admin::{AdminService, Result};
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 const PAGE: Page = Page::AdminPersonRecovery;
 

@@ -12,14 +12,13 @@ use crate::admin::console::Frame;
 use crate::admin::console::samples::link;
 use crate::admin::diagnosis::Findings;
 use crate::admin::person::Person;
-use crate::admin::{
-    AccountState, AccountView, AdminTokenView, DisabledBy, FactorView, GroupView, Reason, SignInMethod,
-};
+use crate::admin::{AccountView, AdminTokenView, DisabledBy, FactorView, GroupView, Reason, SignInMethod};
 use crate::applications::{AccessVerdict, ApplicationAccess};
 use crate::directory::{LinkStatus, LinkView};
 use crate::oidc::Device;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::users::AccountState;
 
 const PROPOSED: &str = "bruno.keller@example.org";
 

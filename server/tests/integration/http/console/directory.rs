@@ -1,7 +1,8 @@
 //! The directory's page, and what the overview says about the directory.
 
-use postern_app::admin::{AccountState, DirectoryRequest};
+use postern_app::admin::DirectoryRequest;
 use postern_app::directory::{Entry, ReadError, ReadErrorKind};
+use postern_app::users::AccountState;
 use postern_core::model::Role;
 use testkit::account::{ADA, GRACE, signed_in};
 use testkit::app::{Backend, TestApp};

@@ -10,12 +10,12 @@ use crate::admin::console::components::{
     Banner, Column, EmptyState, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever,
 };
 use crate::admin::{
-    AccountState, AccountSummary, AdminService, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView,
-    Impact, Result,
+    AccountSummary, AdminService, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
 };
 use crate::applications::{PathRuleFields, Warning};
 use crate::i18n;
 use crate::ui::prelude::*;
+use crate::users::AccountState;
 
 /// How many people of each kind are shown.
 const MAX_SHOWN: usize = 50;

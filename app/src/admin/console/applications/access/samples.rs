@@ -10,12 +10,13 @@ use super::{editor, review};
 use crate::admin::console::Frame;
 use crate::admin::console::components::ConsolePage;
 use crate::admin::{
-    AccountPage, AccountState, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView,
-    ConnectionKind, GroupView, Impact, LevelCoverage,
+    AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView, ConnectionKind,
+    GroupView, Impact, LevelCoverage,
 };
 use crate::applications::{ApplicationFields, PathRuleFields, Source};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
+use crate::users::AccountState;
 
 /// `frame` is that of an administrator.
 pub fn samples(samples: &mut Samples, frame: &Frame) {

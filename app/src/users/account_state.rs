@@ -1,0 +1,87 @@
+//! Whether an account is invited, active or disabled.
+
+use postern_core::model::{FactorStrength, User};
+use serde::de::Error as _;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use utoipa::ToSchema;
+
+/// The stage of an account's life.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum AccountState {
+    /// The person has never signed in.
+    Invited,
+    /// The person has signed in.
+    Active,
+    /// An operator or the directory has disabled the account.
+    Disabled,
+}
+
+impl AccountState {
+    pub fn of(user: &User) -> Self {
+        if user.is_disabled() {
+            Self::Disabled
+        } else if user.is_invited() {
+            Self::Invited
+        } else {
+            Self::Active
+        }
+    }
+
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Invited => "invited",
+            Self::Active => "active",
+            Self::Disabled => "disabled",
+        }
+    }
+}
+
+/// The state of an account and the strength of its best factor, which the list of people stores as one word.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Standing {
+    pub state: AccountState,
+    /// That of an email code, unless the account is active.
+    pub strongest: FactorStrength,
+}
+
+impl Serialize for Standing {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(match (self.state, self.strongest) {
+            (AccountState::Invited, _) => "Invited",
+            (AccountState::Active, FactorStrength::Mail) => "NotEnrolled",
+            (AccountState::Active, FactorStrength::Code) => "WithCode",
+            (AccountState::Active, FactorStrength::Key) => "WithKey",
+            (AccountState::Disabled, _) => "Disabled",
+        })
+    }
+}
+
+impl<'de> Deserialize<'de> for Standing {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let (state, strongest) = match String::deserialize(deserializer)?.as_str() {
+            "Invited" => (AccountState::Invited, FactorStrength::Mail),
+            "NotEnrolled" => (AccountState::Active, FactorStrength::Mail),
+            "WithCode" => (AccountState::Active, FactorStrength::Code),
+            "WithKey" => (AccountState::Active, FactorStrength::Key),
+            "Disabled" => (AccountState::Disabled, FactorStrength::Mail),
+            _ => return Err(D::Error::custom("unknown standing")),
+        };
+        Ok(Self { state, strongest })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn every_stored_word_is_written_back_unchanged() {
+        for word in ["Invited", "NotEnrolled", "WithCode", "WithKey", "Disabled"] {
+            let standing: Standing = serde_json::from_value(json!(word)).expect(word);
+            assert_eq!(json!(standing), word);
+        }
+    }
+}
