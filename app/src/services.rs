@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use crate::account::{Accounts, Reports};
-use crate::admin::{AdminService, Operator};
+use crate::admin::{Administration, Dependencies};
 use crate::applications::{Monitor, Registry};
-use crate::audit::{ActorKind, AuditLog};
+use crate::audit::AuditLog;
 use crate::backend::{Adapters, Backend, Settings};
 use crate::clients::Clients;
 use crate::deletion::AccountDeletion;
@@ -52,7 +52,7 @@ pub struct Services {
     pub reports: Reports,
     pub demo: Demo,
     pub sample_company: SampleCompany,
-    pub admin: AdminService,
+    pub admin: Administration,
     pub setup: Setup,
     pub upkeep: Upkeep,
     pub maintenance: Maintenance,
@@ -134,7 +134,8 @@ impl Services {
             monitor: monitor.clone(),
             deletion: deletion.clone(),
         };
-        let admin = admin_service(&upkeep, &emails, &hardware_tokens, &registry);
+        let directory = DirectorySync::new(backend.clone());
+        let admin = administration(&upkeep, &directory, &emails, &hardware_tokens, &registry);
         let sample_company = Self::sample_company(&backend, &identity, &audit, &registry, &methods);
         let maintenance =
             Maintenance::new(backend.clone(), users.clone(), emails.clone(), hardware_tokens.clone(), identity);
@@ -173,7 +174,7 @@ impl Services {
             reports: Reports::new(backend.clone(), users.clone(), repository.clone(), audit.clone(), api_keys),
             demo: Demo::new(backend.clone(), repository.clone()),
             certificates: Certificates::new(backend.clone()),
-            directory: admin.directory.clone(),
+            directory,
             admin,
             sample_company,
             maintenance,
@@ -211,8 +212,8 @@ impl Services {
             let services =
                 Self::new(backend, identity.clone(), audit, shared_registry.clone(), emails, methods.clone());
             UseCases {
-                deletion: services.admin.deletion.clone(),
-                admin: AdminService { operator: Operator::unrestricted(ActorKind::Demo, None), ..services.admin },
+                deletion: services.upkeep.deletion.clone(),
+                admin: services.admin.for_sample_company(),
                 users: services.users,
                 accounts: services.accounts,
                 email_codes: services.email_codes,
@@ -228,23 +229,21 @@ impl Services {
     }
 }
 
-/// Returns the use cases of operators as the command line has them. It needs no role, because it has access to the
-/// store.
-fn admin_service(
+fn administration(
     upkeep: &Upkeep,
+    directory: &DirectorySync,
     emails: &EmailQueue,
     hardware_tokens: &HardwareTokens,
     registry: &Registry,
-) -> AdminService {
+) -> Administration {
     let Upkeep { backend, users, repository, people, audit, api_keys, provider, monitor, deletion } = upkeep.clone();
-    AdminService {
+    Administration::new(Dependencies {
         activity: ActivityLog::new(backend.clone()),
-        directory: DirectorySync::new(backend.clone()),
+        directory: directory.clone(),
         emails: emails.clone(),
         hardware_tokens: hardware_tokens.clone(),
         registry: registry.clone(),
         upkeep: upkeep.clone(),
-        operator: Operator::unrestricted(ActorKind::CommandLine, None),
         backend,
         users,
         repository,
@@ -254,7 +253,7 @@ fn admin_service(
         provider,
         api_keys,
         deletion,
-    }
+    })
 }
 
 /// Returns the factors that the engine verifies. Email codes are not among them, because they belong to a session.

@@ -131,6 +131,11 @@ impl Upkeep {
         recorded.inspect_err(|_| events.into_iter().for_each(|event| self.audit.count_failure(event)))
     }
 
+    /// Writes the failures that this instance has counted, so that operators see them. Reading goes on if that fails.
+    pub(crate) async fn catch_up(&self) {
+        metrics::best_effort("audit event", self.record_failures().await);
+    }
+
     /// A failed attempt knows only the id or the address of its account.
     async fn subject_of(&self, event: &AuditEvent) -> Result<Option<Subject>, InternalError> {
         let now = self.backend.now();

@@ -12,7 +12,7 @@ use axum::response::Response;
 use futures::FutureExt as _;
 use postern_app::Services;
 use postern_app::admin::status_api::{AdminState, BackupStatus, Operators, Process};
-use postern_app::admin::{Admin, AdminAuthenticator, AdminService};
+use postern_app::admin::{Admin, AdminAuthenticator, LogFilters};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{self, FactorModule};
 use postern_app::maintenance::{self, OpenError, StoreState};
@@ -203,12 +203,12 @@ impl App {
     ) -> Option<Operators> {
         let AdminCredentials { user, password } = config.admin.clone()?;
         if let Some(logger) = platform.logger.clone().filter(|_| config.store().is_shared()) {
-            self.tasks.add(follow_log_filter(self.services.admin.clone(), logger, platform.clock.now()));
+            self.tasks.add(follow_log_filter(self.services.admin.log_filters(), logger, platform.clock.now()));
         }
         Some(Operators(Arc::new(AdminState {
             authenticator: AdminAuthenticator::new(self.services.backend.clone(), Admin { user, password }),
             process,
-            service: self.services.admin.clone(),
+            log_filters: self.services.admin.log_filters(),
             clock: Arc::clone(&platform.clock),
             started_at: platform.clock.now(),
         })))
@@ -227,7 +227,7 @@ impl App {
         applications::schedule(tasks, services.applications.clone(), services.monitor.clone());
         logout::schedule(tasks, services.oidc.clone());
         if services.directory.settings().is_some() {
-            directory::schedule(tasks, services.admin.clone());
+            directory::schedule(tasks, services.admin.directory());
         }
         tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
@@ -447,11 +447,11 @@ pub(crate) fn factor_modules(config: &Config, platform: &Platform) -> FactorCata
 }
 
 /// Applies log filters that an operator sets on other instances after `since`.
-async fn follow_log_filter(admin: AdminService, logger: Logger, mut since: Timestamp) {
+async fn follow_log_filter(filters: LogFilters, logger: Logger, mut since: Timestamp) {
     loop {
         sleep(LOG_FILTER_POLL_INTERVAL).await;
         // The health check reports store errors.
-        if let Ok(Some(stored)) = admin.log_filter().await
+        if let Ok(Some(stored)) = filters.latest().await
             && since < stored.set_at
         {
             since = stored.set_at;

@@ -1,34 +1,35 @@
-//! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases of
-//! [`AdminService`], which checks the permissions of its operator.
+//! Administration. The console (`/admin`), the API (`/api/v1/admin`) and the command line call the same use cases.
 //!
-//! | file | contents |
-//! |---|---|
-//! | `operator`, `access` | who the operator is: the command line, a session with a role, or an admin token |
-//! | `service`, `roles`, `operation` | changing accounts and their roles |
-//! | `inspect`, `person`, `views` | listing and showing accounts |
-//! | `diagnosis` | whether somebody can sign in, and why not |
-//! | `applications`, `impact`, `groups` | changing who may open what, and whom that affects |
-//! | `digest`, `reviewed_change` | tying a confirmation to its preview, and saving a reviewed change |
-//! | `invitations`, `hardware_tokens`, `audit` | the other use cases |
-//! | `directory` | directory runs, and applying their plans |
-//! | `overview` | the figures and the checklist of the console's first page |
-//! | `email`, `last_email` | the last email to each person, and test emails |
-//! | `application_profile` | what the console shows about an application |
-//! | `people`, `bulk`, `reminders` | the console's list of people, and actions on several of them |
-//! | `invitees` | reading the people to invite from forms and files |
-//! | `console`, `api`, `api_applications`, `api_directory` | pages and JSON routes |
-//! | `status_api`, `auth`, `log_filter` | the status routes for monitoring, which take a password and no role |
-//! | `tables` | what the status routes, test emails and the checklist store |
+//! Each area is a folder with its service and, where it has any, its refusals, problem types and routes. Services come
+//! from an [`Administration`], which is bound to one [`Operator`]. Routes get that only from the [`Authorizer`].
+//!
+//! | folder | service | contents |
+//! |---|---|---|
+//! | `access` | [`Authorizer`] | authenticating sessions and admin tokens |
+//! | `accounts` | [`AccountService`] | changes to accounts |
+//! | `api_tokens` | [`ApiTokenService`] | admin tokens |
+//! | `applications` | [`ApplicationService`] | applications |
+//! | `audit` | [`AuditService`] | the audit log |
+//! | `diagnosis` | [`DiagnosisService`] | diagnosing sign-ins |
+//! | `directory` | [`DirectoryService`] | the directory |
+//! | `email` | [`EmailService`] | test emails and reminders |
+//! | `groups` | [`GroupService`] | groups |
+//! | `hardware_tokens` | [`HardwareTokenService`] | hardware tokens |
+//! | `inspection` | [`InspectionService`] | listing and showing accounts |
+//! | `invitations` | [`InvitationService`] | invitations |
+//! | `overview` | [`OverviewService`] | the overview |
+//! | `people` | [`PeopleService`] | the list of people |
+//! | `status_api` | [`LogFilters`] | the status routes, which take a password and no role |
+//!
+//! The areas share `operator`, which checks permissions, `targets`, which finds and saves accounts, and `error`.
 
 mod access;
+mod accounts;
+mod administration;
 mod api;
-mod api_applications;
-mod api_directory;
-mod application_profile;
+mod api_tokens;
 mod applications;
 mod audit;
-mod auth;
-mod bulk;
 mod console;
 mod diagnosis;
 mod digest;
@@ -37,64 +38,104 @@ mod email;
 mod error;
 mod groups;
 mod hardware_tokens;
-mod impact;
-mod inspect;
+mod import_report;
+mod inspection;
 mod invitations;
-mod invitees;
-mod last_email;
-mod log_filter;
 mod operation;
 mod operator;
 mod overview;
 mod people;
-mod person;
 mod problems;
-mod reminders;
-mod reviewed_change;
-mod roles;
-mod service;
+mod refusal;
+mod spreadsheet;
 pub mod status_api;
-mod tables;
+mod targets;
 mod views;
 
 use std::sync::Arc;
 
-pub use access::{Authorizer, NewAdminToken};
+pub use access::{AccessRefusal, Authorizer};
+pub use accounts::{AccountRefusal, AccountService, IssuedRecoveryLink};
+pub use administration::{Administration, Dependencies};
+pub use api_tokens::{ApiTokenRefusal, ApiTokenService, NewAdminToken};
 pub use applications::{
-    ApplicationChange, ApplicationCredentials, ApplicationDetails, ApplicationView, ConnectionKind, RefusalView,
+    AdmittedPeople, AdmittedPerson, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationCredentials,
+    ApplicationDetails, ApplicationProfile, ApplicationRefusal, ApplicationService, ApplicationView, ChangeReport,
+    ConnectionKind, ConnectionSettings, Impact, LevelCoverage, LevelStart, PortalAddress, RadiusServer, RefusalView,
+    ReviewedChange,
 };
-pub use audit::{AuditEntry, AuditQuery, ExportFormat, NamedApplication};
-pub use auth::{Admin, AdminAuthenticator, Login};
-pub use bulk::{BulkAction, BulkEntry, BulkPreview, BulkResults, MAX_BULK, Selection, Skip};
+pub use audit::{
+    AuditChoices, AuditEntry, AuditQuery, AuditRefusal, AuditService, ExportFormat, ExportQuery, NamedApplication,
+    export_response,
+};
 #[cfg(test)]
 pub(crate) use console::samples::samples;
-pub use directory::{DirectoryDetails, DirectoryRequest, DirectoryRun, RunResult};
-pub use email::{MailStatus, RejectedInvitations};
-pub use error::{AdminRefusal, Result, UseCaseError};
-pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupView};
-pub use hardware_tokens::{InventoryToken, TokenAssignee, TokenFilter};
-pub use impact::{AffectedPeople, AffectedPerson, Impact, LevelCoverage};
-pub use inspect::AccountQuery;
-pub use invitations::{ImportPreview, PlannedInvitation};
-pub use last_email::{EmailStatus, LastEmail};
-pub use operation::{AccountOperation, OperationKind};
-pub(crate) use operator::Operator;
-pub use people::{ListedPerson, PeopleList};
-pub use reminders::Reminder;
-pub use service::{AccountRef, AdminService};
-pub use tables::LogFilter;
-pub use views::{
-    AccountPage, AccountSummary, AccountView, AdminTokenView, Diagnosis, DisabledBy, EventView, FactorView,
-    HardwareTokenView, Invitation, InvitationReport, IssuedRecoveryLink, NamedPerson, Reason, SessionView,
-    SignInMethod, TokenImportReport,
+pub use diagnosis::{Diagnosis, DiagnosisService, Findings, Person, Reason, SignInMethod};
+pub use directory::{DirectoryDetails, DirectoryRefusal, DirectoryRequest, DirectoryRun, DirectoryService, RunResult};
+pub use email::{EmailRefusal, EmailService, MailStatus, Reminder};
+pub use error::{AdminError, RequestRefusal, parse};
+pub use groups::{GroupApplication, GroupDetails, GroupFields, GroupRefusal, GroupService, GroupView};
+pub use hardware_tokens::{
+    HardwareTokenRefusal, HardwareTokenService, HardwareTokenView, InventoryToken, TokenAssignee, TokenFilter,
+    TokenImportReport,
 };
+pub use import_report::{FileProblems, first_entries};
+pub use inspection::{
+    AccountPage, AccountQuery, AccountSummary, AccountView, AdminTokenView, DisabledBy, EmailStatus, EventView,
+    FactorView, InspectionService, LastEmail, RejectedInvitations, SessionView,
+};
+pub use invitations::{
+    ImportPreview, Invitation, InvitationRefusal, InvitationReport, InvitationService, InviteeFields,
+    PlannedInvitation, parse_groups,
+};
+pub use operation::{AccountOperation, OperationKind};
+pub use operator::Operator;
+pub use overview::{Administrators, Overview, OverviewService, Totals};
+pub use people::{
+    BulkAction, BulkEntry, BulkPreview, BulkRefusal, BulkResults, ListedPerson, MAX_BULK, PeopleList, PeopleService,
+    Selection, Skip,
+};
+pub use refusal::{AdminRefusal, Result};
+pub use status_api::{Admin, AdminAuthenticator, LogFilter, LogFilters, Login};
+pub use targets::{AccountRef, has_confirmed_key};
+pub use views::{NamedPerson, PAGE_SIZE};
 
+use crate::api::ApiRouter;
 use crate::ui::Routes;
 
 /// Returns the console and the routes of the API that take an admin token.
-pub fn routes(admin: &AdminService, process: Arc<dyn status_api::Process>) -> Routes {
+pub fn routes(admin: &Administration, process: Arc<dyn status_api::Process>) -> Routes {
     let authorizer = Authorizer::new(admin);
-    console::routes(&authorizer).provide(Arc::clone(&process)).api(
-        api::routes(process).merge(api_applications::routes()).merge(api_directory::routes()).with_state(authorizer),
-    )
+    console::routes(&authorizer).provide(Arc::clone(&process)).api(api_routes(process).with_state(authorizer))
+}
+
+fn api_routes(process: Arc<dyn status_api::Process>) -> ApiRouter<Authorizer> {
+    let problems = [
+        problems::ALL,
+        access::problems::ALL,
+        api_tokens::problems::ALL,
+        accounts::problems::ALL,
+        applications::problems::ALL,
+        audit::problems::ALL,
+        directory::problems::ALL,
+        email::problems::ALL,
+        groups::problems::ALL,
+        hardware_tokens::problems::ALL,
+        invitations::problems::ALL,
+    ];
+
+    ApiRouter::tagged(api::TAG)
+        .problems(&problems.concat())
+        .merge(inspection::api::routes())
+        .merge(diagnosis::api::routes(process))
+        .merge(operation::routes())
+        .merge(accounts::api::routes())
+        .merge(invitations::api::routes())
+        .merge(hardware_tokens::api::routes())
+        .merge(audit::api::routes())
+        .merge(applications::api::routes())
+        .merge(groups::api::routes())
+        .merge(directory::api::routes())
+        .with_prefix(api::PREFIX)
+        .describe(api::description)
 }

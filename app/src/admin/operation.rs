@@ -1,14 +1,21 @@
-//! A change to an account as data, as the API's route takes it.
+//! The route that takes a change to an account as data, and passes it to its area.
 
-use std::str::FromStr;
-
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
-use super::error::{AdminRefusal, Result};
-use super::service::{AccountRef, AdminService};
-use super::views::IssuedRecoveryLink;
+use super::access::Authorizer;
+use super::accounts::{AccountUpdate, IssuedRecoveryLink};
+use super::administration::Administration;
+use super::api::{AccountPath, TAG};
+use super::error::parse;
+use super::groups::MembershipUpdate;
+use super::hardware_tokens::TokenAssignment;
+use super::problems::{TargetAccount, TokenRoute};
+use super::refusal::Result;
+use super::targets::AccountRef;
+use crate::api::prelude::*;
 use crate::import::non_blank;
+
+pub(crate) fn routes() -> ApiRouter<Authorizer> {
+    routes!(change_account)
+}
 
 /// What to do. `accounts:support` allows all actions except these: `set-address`, `add-group`, `remove-group` and
 /// `delete` need `accounts:manage`, and the role actions `roles:manage`. Changing an account that has a role needs
@@ -50,7 +57,7 @@ pub struct AccountOperation {
     pub fingerprint: Option<String>,
 }
 
-impl AdminService {
+impl Administration {
     /// Applies a change to an account. Returns the link for [`OperationKind::RecoveryLink`].
     ///
     /// # Errors
@@ -65,29 +72,50 @@ impl AdminService {
         let value = operation.value.as_deref().unwrap_or_default().trim();
         let fingerprint = non_blank(operation.fingerprint.as_ref());
         match operation.action {
-            OperationKind::RecoveryLink => return self.issue_recovery_link(account).await.map(Some),
-            OperationKind::Unblock => self.unblock(account).await,
-            OperationKind::EndSessions => self.end_all_sessions(account).await,
-            OperationKind::SignOutDevice => self.sign_out_device(account, parse(value, "device")?).await,
-            OperationKind::ResetFactors => self.reset_factors(account).await,
-            OperationKind::RemoveFactor => self.remove_factor(account, parse(value, "factor")?).await,
-            OperationKind::ApproveKey => self.approve_key(account, value).await,
-            OperationKind::AssignToken => self.assign_token(value, Some(account)).await,
-            OperationKind::SetName => self.set_display_name(account, value).await,
-            OperationKind::SetAddress => self.set_address(account, &parse(value, "address")?).await,
-            OperationKind::AddGroup => self.change_groups(account, &[parse(value, "group")?], &[]).await,
-            OperationKind::RemoveGroup => self.remove_from_group(account, &parse(value, "group")?).await,
-            OperationKind::GrantRole => self.grant_role(account, parse(value, "role")?, fingerprint).await,
-            OperationKind::RevokeRole => self.revoke_role(account).await,
-            OperationKind::Disable => self.disable(account).await,
-            OperationKind::Enable => self.enable(account).await,
-            OperationKind::Delete => self.delete_account(account).await,
+            OperationKind::RecoveryLink => return Ok(Some(self.accounts().issue_recovery_link(account).await?)),
+            OperationKind::Unblock => self.accounts().unblock(account).await?,
+            OperationKind::EndSessions => self.accounts().end_all_sessions(account).await?,
+            OperationKind::SignOutDevice => self.accounts().sign_out_device(account, parse(value, "device")?).await?,
+            OperationKind::ResetFactors => self.accounts().reset_factors(account).await?,
+            OperationKind::RemoveFactor => self.accounts().remove_factor(account, parse(value, "factor")?).await?,
+            OperationKind::ApproveKey => self.accounts().approve_key(account, value).await?,
+            OperationKind::AssignToken => self.hardware_tokens().assign(value, Some(account)).await?,
+            OperationKind::SetName => self.accounts().set_display_name(account, value).await?,
+            OperationKind::SetAddress => self.accounts().set_address(account, &parse(value, "address")?).await?,
+            OperationKind::AddGroup => {
+                self.groups().change_memberships(account, &[parse(value, "group")?], &[]).await?
+            }
+            OperationKind::RemoveGroup => self.groups().remove_member(account, &parse(value, "group")?).await?,
+            OperationKind::GrantRole => self.accounts().grant_role(account, parse(value, "role")?, fingerprint).await?,
+            OperationKind::RevokeRole => self.accounts().revoke_role(account).await?,
+            OperationKind::Disable => self.accounts().disable(account).await?,
+            OperationKind::Enable => self.accounts().enable(account).await?,
+            OperationKind::Delete => self.accounts().delete(account).await?,
         }
-        .map(|()| None)
+        Ok(None)
     }
 }
 
-/// Parses the value of a field.
-pub(super) fn parse<T: FromStr>(text: &str, field: &str) -> Result<T, AdminRefusal> {
-    text.trim().parse().map_err(|_| AdminRefusal::invalid(field))
+/// Change an account
+#[utoipa::path(
+    post,
+    path = "/accounts/{account}/actions",
+    operation_id = "changeAccount",
+    tag = TAG.name,
+    security(("adminToken" = ["accounts:support"])),
+    params(AccountPath),
+    request_body(content = AccountOperation, description = "The change."),
+    responses(
+        (status = OK, description = "For `recovery-link`: the link.", body = IssuedRecoveryLink),
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, TargetAccount, AccountUpdate, MembershipUpdate, TokenAssignment, StateChange, JsonBody)>,
+    ),
+)]
+async fn change_account(
+    admin: Administration,
+    Path(path): Path<AccountPath>,
+    Json(operation): Json<AccountOperation>,
+) -> ApiResult<Response> {
+    let link = admin.apply(&path.account, &operation).await?;
+    Ok(link.map_or_else(|| StatusCode::NO_CONTENT.into_response(), |link| Json(link).into_response()))
 }

@@ -1,5 +1,5 @@
 //! Accounts that follow a directory. A directory can take access away and grant mapped groups, but never takes over an
-//! account. The use cases that apply a plan are those of [`AdminService`](crate::admin::AdminService).
+//! account. The use cases that apply a plan are those of `DirectoryService`.
 //!
 //! | file | contents |
 //! |---|---|

@@ -20,7 +20,7 @@ use super::removal::remove_all;
 use super::schedule;
 use super::simulation::{Factory, SimulatedClock, Simulation};
 use super::tables::Company;
-use crate::admin::{AdminRefusal, GroupFields, Result, UseCaseError};
+use crate::admin::{AdminError, ApplicationRefusal, GroupFields, GroupRefusal, RequestRefusal, Result};
 use crate::applications::{ApplicationFields, Registry};
 use crate::audit::{Action, AuditEvent};
 use crate::backend::Backend;
@@ -86,10 +86,10 @@ impl<'a> Creation<'a> {
         let catalog = self.registry.refresh().await?;
         let mut names = numbered(group.name, "-").filter_map(|name| name.parse::<GroupName>().ok());
         let name = names.find(|name| catalog.groups().find(name).is_none_or(|other| kept.contains(&other.id)));
-        let name = name.ok_or(AdminRefusal::TooManyGroups)?;
+        let name = name.ok_or(GroupRefusal::TooMany)?;
         if catalog.groups().find(&name).is_none() {
             let fields = GroupFields { name: Some(name.to_string()), description: Some(group.description.to_owned()) };
-            simulation.use_cases.admin.create_group(&fields).await?;
+            simulation.use_cases.admin.groups().create(&fields).await?;
         }
         Ok(name)
     }
@@ -120,12 +120,12 @@ impl<'a> Creation<'a> {
         };
         for name in numbered(application.name, " ") {
             fields.name = Some(name);
-            match simulation.use_cases.admin.register_application(&fields).await {
-                Err(UseCaseError::Refused(AdminRefusal::ApplicationNameTaken)) => {}
+            match simulation.use_cases.admin.applications().register(&fields).await {
+                Err(AdminError::Refused(ApplicationRefusal::NameTaken)) => {}
                 registered => return Ok(registered?.id),
             }
         }
-        Err(AdminRefusal::ApplicationNameTaken.into())
+        Err(ApplicationRefusal::NameTaken.into())
     }
 
     /// Plays the histories of all people side by side, so that the store can batch their writes. Returns the employee.
@@ -140,15 +140,16 @@ impl<'a> Creation<'a> {
             histories.spawn(async move { history.await.map(|id| (person.name, id)) });
         }
         let accounts: Result<BTreeMap<_, _>> = histories.join_all().await.into_iter().collect();
-        Ok(accounts?.remove(EMPLOYEE).ok_or(AdminRefusal::NoAccount)?)
+        Ok(accounts?.remove(EMPLOYEE).ok_or(RequestRefusal::NoAccount)?)
     }
 
     /// Schedules the change after which [`REPORTS`] needs a passkey.
     async fn announce_passkeys(&self, simulation: &Simulation, applications: &BTreeMap<String, String>) -> Result<()> {
-        let id = applications.get(REPORTS).ok_or(AdminRefusal::NoApplication)?;
+        let id = applications.get(REPORTS).ok_or(ApplicationRefusal::NotFound)?;
         let level_from = Some((self.now + PASSKEY_NOTICE).iso_day());
         let fields = ApplicationFields { level: Some(level::PASSKEY), level_from, ..ApplicationFields::default() };
-        simulation.use_cases.admin.change_application(id, &fields).await.map(drop)
+        simulation.use_cases.admin.applications().change(id, &fields).await?;
+        Ok(())
     }
 }
 

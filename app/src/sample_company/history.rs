@@ -15,7 +15,7 @@ use super::names::{Registrations, numbered};
 use super::passkey::Passkey;
 use super::schedule::{self, ScheduledSignIn};
 use super::simulation::{SimulatedClock, Simulation, UseCases};
-use crate::admin::{AdminRefusal, Result, UseCaseError};
+use crate::admin::{AdminError, ApplicationRefusal, RequestRefusal, Result};
 use crate::oidc::Parameters;
 use crate::users::{Invitee, SignedIn};
 use crate::{gate, oidc};
@@ -77,10 +77,10 @@ impl History {
         let UseCases { admin, users, .. } = &self.simulation.use_cases;
         if let Some(at) = schedule::disabled_at(self.person, now) {
             self.clock.set(at);
-            admin.disable(&address).await?;
+            admin.accounts().disable(&address).await?;
         }
         let found = users.repository().find_by_address(&address, now).await?;
-        Ok(found.ok_or(AdminRefusal::NoAccount)?.id)
+        Ok(found.ok_or(RequestRefusal::NoAccount)?.id)
     }
 
     /// Invites the person, and returns their address.
@@ -90,7 +90,10 @@ impl History {
         let mut groups = self.registrations.group_names(&[STAFF, self.person.team]);
         groups.sort();
         let display_name = Some(self.person.name.to_owned());
-        admin.invite(Invitee { display_name, groups, ..Invitee::new(address.clone(), Language::English) }).await?;
+        admin
+            .invitations()
+            .invite(Invitee { display_name, groups, ..Invitee::new(address.clone(), Language::English) })
+            .await?;
         if let Some(email) = self.simulation.read_email().await? {
             users.record_delivery(&email, Ok(())).await?;
         }
@@ -184,7 +187,7 @@ impl History {
             self.clock.advance(STEP);
             let state = users.load_session_state(context).await?;
             let fingerprint = state.user().factor(added.id).and_then(security_key::fingerprint);
-            admin.grant_role(address, role, fingerprint.as_deref()).await?;
+            admin.accounts().grant_role(address, role, fingerprint.as_deref()).await?;
         }
         Ok(passkey)
     }
@@ -193,17 +196,17 @@ impl History {
     async fn open(&self, context: &SessionContext, application: &Application) -> Result<()> {
         self.clock.advance(STEP);
         let UseCases { users, provider, .. } = &self.simulation.use_cases;
-        let id = self.registrations.applications.get(application.slug).ok_or(AdminRefusal::NoApplication)?;
+        let id = self.registrations.applications.get(application.slug).ok_or(ApplicationRefusal::NotFound)?;
         // The code is never redeemed, so the verifier does not matter.
         let client = Client::new(provider.issuer(), application.slug, id, String::new());
         let parameters = Parameters::from_iter(client.authorization_parameters());
-        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| AdminRefusal::NoApplication);
+        let as_missing = |error: oidc::UseCaseError| error.map_refusal(|_| ApplicationRefusal::NotFound);
         let (registered, callback) = provider.find_callback(&parameters, context.network).await.map_err(as_missing)?;
         let request = provider.read_request(&parameters, &registered, &callback).await.map_err(as_missing)?;
         let state = users.load_session_state(context).await?;
         match provider.authorize(context, &state, &registered, &request, state.now).await {
             Ok(_) | Err(gate::UseCaseError::Refused(_)) => Ok(()),
-            Err(gate::UseCaseError::InternalError(error)) => Err(UseCaseError::InternalError(error)),
+            Err(gate::UseCaseError::InternalError(error)) => Err(AdminError::InternalError(error)),
         }
     }
 }

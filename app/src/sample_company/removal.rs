@@ -5,7 +5,7 @@ use postern_core::model::{EmailAddress, GroupId, UserId, UserName};
 
 use super::simulation::{Simulation, UseCases};
 use super::tables::{self, SampleRecord};
-use crate::admin::{AdminRefusal, GroupDetails, Result, UseCaseError};
+use crate::admin::{AdminError, ApplicationRefusal, GroupDetails, GroupRefusal, Result};
 use crate::audit::Action;
 use crate::deletion::DeletionReason;
 use crate::users;
@@ -56,7 +56,7 @@ async fn remove_account(
     loop {
         if let Some(edit) = users.edit(&mut tx, id).await? {
             let reason = DeletionReason::Requested { releases_address: true };
-            deletion.stage(&mut tx, edit, reason, admin.event(Action::AccountDeleted)).await?;
+            deletion.stage(&mut tx, edit, reason, admin.operator().event(Action::AccountDeleted)).await?;
         }
         if tx.get(&address_key).await?.is_some_and(|entry| entry.user == id) {
             tx.delete(&address_key);
@@ -72,23 +72,23 @@ async fn remove_account(
 }
 
 async fn remove_application(simulation: &Simulation, id: &str) -> Result<()> {
-    match simulation.use_cases.admin.remove_application(id).await {
-        Err(UseCaseError::Refused(AdminRefusal::NoApplication)) => Ok(()),
-        removed => removed,
+    match simulation.use_cases.admin.applications().remove(id).await {
+        Err(AdminError::Refused(ApplicationRefusal::NotFound)) => Ok(()),
+        removed => Ok(removed?),
     }
 }
 
 /// Returns whether the group is gone.
 async fn remove_group_unless_used(simulation: &Simulation, id: GroupId) -> Result<bool> {
     let admin = &simulation.use_cases.admin;
-    let GroupDetails { name, group, applications, is_in_file } = match admin.group(&id.to_string()).await {
-        Err(UseCaseError::Refused(AdminRefusal::NoGroupWithId)) => return Ok(true),
+    let GroupDetails { name, group, applications, is_in_file } = match admin.groups().get(&id.to_string()).await {
+        Err(AdminError::Refused(GroupRefusal::UnknownId)) => return Ok(true),
         details => details?,
     };
     if group.members > 0 || !applications.is_empty() || is_in_file {
         return Ok(false);
     }
-    admin.delete_group(&name).await?;
+    admin.groups().delete(&name).await?;
     Ok(true)
 }
 

@@ -11,7 +11,7 @@ use postern_core::port::{Clock, JobId, LeasedJob, NewJob, Store};
 
 use super::offline_store::OfflineStore;
 use crate::account::Accounts;
-use crate::admin::AdminService;
+use crate::admin::Administration;
 use crate::applications::Monitor;
 use crate::backend::{Backend, Settings};
 use crate::deletion::AccountDeletion;
@@ -30,7 +30,7 @@ use crate::users::{FactorAnswer, SignedIn, Users};
 /// The services that a simulation calls.
 pub(crate) struct UseCases {
     /// Acts as the demo's administrator, with all permissions.
-    pub admin: AdminService,
+    pub admin: Administration,
     pub users: Users,
     pub accounts: Accounts,
     pub deletion: AccountDeletion,

@@ -36,7 +36,8 @@ pub async fn measure() {
         let (services, store) = postern.services().await;
         let template = account_values(&*store).await;
         let mut present = (1, 0);
-        let person: UserId = services.admin.account(&ADA).await.expect("an account").id.parse().expect("an id");
+        let person: UserId =
+            services.admin.inspection().account(&ADA).await.expect("an account").id.parse().expect("an id");
         drop((services, store));
         for (run, (accounts, events)) in (1..).zip(SIZES) {
             let (services, store) = postern.services().await;
@@ -48,7 +49,7 @@ pub async fn measure() {
 
             let everybody = AccountQuery::default();
             let everything = AuditQuery::default();
-            let listed = admin.accounts(&everybody, None).await.expect("a page").items;
+            let listed = admin.inspection().accounts(&everybody, None).await.expect("a page").items;
             let search = AccountQuery { search: Some(listed[1].address.address.clone()), ..AccountQuery::default() };
             let sorted = AccountQuery {
                 search: Some("@a.test".to_owned()),
@@ -56,10 +57,11 @@ pub async fn measure() {
                 ..AccountQuery::default()
             };
             let of_person = AuditQuery { account: Some(person.to_string()), ..AuditQuery::default() };
-            let account_page =
-                async |query: &AccountQuery| admin.accounts(query, None).await.expect("a page").items.len();
+            let account_page = async |query: &AccountQuery| {
+                admin.inspection().accounts(query, None).await.expect("a page").items.len()
+            };
             let event_page =
-                async |query: &AuditQuery| admin.audit_events(query, None).await.expect("a page").items.len();
+                async |query: &AuditQuery| admin.audit().events(query, None).await.expect("a page").items.len();
             let times = [
                 median_ms(50..=50, async || account_page(&everybody).await).await,
                 median_ms(1..=50, async || account_page(&search).await).await,
@@ -70,7 +72,7 @@ pub async fn measure() {
 
             let started_at = Instant::now();
             let before = anonymous_mib();
-            let export = admin.export_audit_log(&everything, ExportFormat::Jsonl).await.expect("an export");
+            let export = admin.audit().export(&everything, ExportFormat::Jsonl).await.expect("an export");
             let peak = export.try_fold(before, async |peak, _| Ok(peak.max(anonymous_mib()))).await.expect("a store");
             let export = started_at.elapsed().as_secs_f64();
             let growth = peak - before;
@@ -106,7 +108,7 @@ async fn add_events(services: &Services, person: UserId, count: usize) {
     let event = |number: usize| {
         let id = if number.is_multiple_of(count / EVENTS_OF_PERSON) { person } else { entropy.id() };
         let subject = Some(Subject { id, user_name: "ada".to_owned() });
-        AuditEvent { subject, ..services.admin.event(Action::SignedIn) }
+        AuditEvent { subject, ..services.admin.operator().event(Action::SignedIn) }
     };
     for offset in (0..count).step_by(BATCH_SIZE) {
         let events = (offset..count.min(offset + BATCH_SIZE)).map(event).collect();

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use anyhow::Result;
 use async_trait::async_trait;
-use postern_app::admin::AdminService;
+use postern_app::admin::Administration;
 use postern_app::audit::AuditLog;
 use postern_app::backend::Backend;
 use postern_app::clients::Clients;
@@ -51,7 +51,7 @@ pub trait Portal {
 /// The services that the commands of operators use.
 pub struct OperatorServices {
     pub backend: Arc<Backend>,
-    pub admin: AdminService,
+    pub admin: Administration,
     pub audit: AuditLog,
     pub clients: Clients,
     pub directory: DirectorySync,

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::admin::AdminService;
+use postern_app::admin::DirectoryService;
 use postern_app::directory::{DirectoryStatus, DirectorySync, Health};
 use postern_core::model::Timestamp;
 use postern_platform::telemetry::{RateLimit, metrics};
@@ -14,15 +14,15 @@ use crate::tasks::Tasks;
 const POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Adds the task that starts directory runs.
-pub fn schedule(tasks: &mut Tasks, admin: AdminService) {
-    tasks.add(run_schedule(admin));
+pub fn schedule(tasks: &mut Tasks, directory: DirectoryService) {
+    tasks.add(run_schedule(directory));
 }
 
 /// Starts a run whenever one is due. All instances try, and the store admits one.
-async fn run_schedule(admin: AdminService) {
+async fn run_schedule(directory: DirectoryService) {
     let log_limit = RateLimit::default();
     loop {
-        log_limit.warn_on_error("a directory run could not be recorded", admin.run_directory_if_due().await);
+        log_limit.warn_on_error("a directory run could not be recorded", directory.run_if_due().await);
         sleep(POLL_INTERVAL).await;
     }
 }

@@ -19,7 +19,7 @@ type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
 /// ```text
 /// let mut tx = Transaction::new(records, now);
 /// loop {
-///     let mut token = tx.get(&key).await?.ok_or(AdminRefusal::NoHardwareToken)?;
+///     let mut token = tx.get(&key).await?.ok_or(HardwareTokenRefusal::NotFound)?;
 ///     token.user = None;
 ///     tx.put(&key, &token, None)?;
 ///     audit.stage(&mut tx, event.clone())?;

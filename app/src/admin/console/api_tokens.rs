@@ -7,8 +7,7 @@ use super::components::{
     SCRIPTS, Select, Table, Tags, url,
 };
 use super::{Frame, action_summary, authorize, done, load, requested_id};
-use crate::admin::operation::parse;
-use crate::admin::{AdminRefusal, AdminService, NewAdminToken, Result};
+use crate::admin::{Administration, ApiTokenRefusal, NewAdminToken, RequestRefusal, Result, parse};
 use crate::ui::path::API_REFERENCE;
 use crate::ui::prelude::*;
 
@@ -31,18 +30,18 @@ pub fn routes() -> Routes {
         .with_summary(summarize_revoke)
 }
 
-async fn load_list(admin: AdminService, frame: Frame) -> Result<Reply> {
-    let tokens = if admin.actor().id.is_some() { Some(own_tokens().await?) } else { None };
+async fn load_list(admin: Administration, frame: Frame) -> Result<Reply> {
+    let tokens = if admin.operator().actor().id.is_some() { Some(own_tokens().await?) } else { None };
     Ok(Reply::page(t!("console-api-tokens"), SCRIPTS, list_view(frame, tokens)))
 }
 
-async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.token_owner()?;
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.api_tokens().owner()?;
     Ok(Reply::page(t!("console-create-api-token"), SCRIPTS, new_view(frame)))
 }
 
-async fn load_revoke(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.token_owner()?;
+async fn load_revoke(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.api_tokens().owner()?;
     let token = own_token(&requested_id()).await?;
     Ok(Reply::page(t!("console-revoke-api-token"), SCRIPTS, revoke_view(frame, &token)))
 }
@@ -55,18 +54,19 @@ async fn own_tokens() -> Result<Vec<AdminToken>> {
 
 async fn own_token(id: &str) -> Result<AdminToken> {
     let token = own_tokens().await?.into_iter().find(|token| token.id.to_string() == id);
-    Ok(token.ok_or(AdminRefusal::NoAdminToken)?)
+    Ok(token.ok_or(ApiTokenRefusal::NotFound)?)
 }
 
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/create", protocol = HtmlForm)]
 async fn create(name: Input, #[server(default)] scope: Vec<String>, days: Input) -> UiResult {
     let admin = authorize().await?;
     let find = |name: &String| Permission::ALL.into_iter().find(|permission| permission.scope() == name);
-    let scopes: Vec<_> = scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| AdminRefusal::invalid("scope"))?;
+    let scopes: Vec<_> =
+        scope.iter().map(find).collect::<Option<_>>().ok_or_else(|| RequestRefusal::invalid("scope"))?;
     let new = NewAdminToken { name: name.text(), scopes: &scopes, days: parse(days.text(), "days")? };
     // Loaded first, so that no error comes between creating the token and showing it.
     let frame = Frame::load(&admin, NEW).await?;
-    let token = admin.create_token(new).await?;
+    let token = admin.api_tokens().create(new).await?;
     let page = created_view(frame, token.expose().clone());
     Ok(Reply::page(t!("console-api-token-created"), SCRIPTS, page))
 }
@@ -82,9 +82,9 @@ async fn summarize_create(form: Create) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/api-tokens/revoke", protocol = HtmlForm)]
 async fn revoke(token: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.token_owner()?;
+    admin.api_tokens().owner()?;
     let token = own_token(token.text()).await?;
-    admin.revoke_token(token.id).await?;
+    admin.api_tokens().revoke(token.id).await?;
     Ok(done(LIST, t!("console-revoke-api-token", "done", name = token.name)))
 }
 

@@ -4,7 +4,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 use http::request::Parts;
 
 use super::authorize_session;
-use crate::admin::{AdminService, Authorizer, Result, UseCaseError};
+use crate::admin::{AdminError, Administration, Authorizer, Result};
 use crate::session::{ActiveSession, NoSession, StartSession};
 use crate::ui::{Site, error_reply};
 
@@ -14,7 +14,7 @@ pub async fn download<F: Future<Output = Result<Response>>>(
     site: &Site,
     request: &Parts,
     page: &str,
-    file: impl FnOnce(AdminService) -> F,
+    file: impl FnOnce(Administration) -> F,
 ) -> Response {
     let path = request.uri.path();
     let session = match ActiveSession::extract(request, StartSession::Never).await {
@@ -28,7 +28,7 @@ pub async fn download<F: Future<Output = Result<Response>>>(
     };
     match response {
         Ok(response) => response,
-        Err(UseCaseError::Refused(_)) => Redirect::to(page).into_response(),
-        Err(UseCaseError::InternalError(error)) => error_reply(&error.into(), site, path).into_response(),
+        Err(AdminError::Refused(_)) => Redirect::to(page).into_response(),
+        Err(AdminError::InternalError(error)) => error_reply(&error.into(), site, path).into_response(),
     }
 }

@@ -6,9 +6,8 @@ use postern_core::model::{EmailAddress, EmailKind, Permission, Timestamp};
 
 use super::components::{Form, Section, Status, TimeOrNever};
 use super::{Frame, action_summary, authorize, describe_account, done};
-use crate::admin::operation::parse;
 use crate::admin::status_api::Process;
-use crate::admin::{AdminService, EmailStatus, LastEmail};
+use crate::admin::{Administration, EmailStatus, LastEmail, parse};
 use crate::i18n::time;
 use crate::ui::prelude::*;
 
@@ -23,7 +22,7 @@ pub fn routes() -> Routes {
 #[server(prefix = "/forms", endpoint = "admin/settings/test-email", protocol = HtmlForm)]
 async fn test_address(address: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(Permission::SupportAccounts)?;
+    admin.operator().require(Permission::SupportAccounts)?;
     send_test(&admin, &parse(address.text(), "address")?, Page::AdminSettings).await
 }
 
@@ -35,20 +34,20 @@ async fn summarize_test_address(form: TestAddress) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/people/test-email", protocol = HtmlForm)]
 async fn test_person(id: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(Permission::SupportAccounts)?;
-    let account = admin.account(&id.text()).await?;
+    admin.operator().require(Permission::SupportAccounts)?;
+    let account = admin.inspection().account(&id.text()).await?;
     let reply = send_test(&admin, &parse(&account.address.address, "address")?, Page::AdminPerson).await?;
     Ok(reply.for_id(&account.id))
 }
 
 async fn summarize_test_person(form: TestPerson) -> UiResult<ActionSummary> {
-    let account = authorize().await?.account(&form.id.text()).await?;
+    let account = authorize().await?.inspection().account(&form.id.text()).await?;
     Ok(action_summary(t!("console-test-email-send")).detail(t!("console-email-address"), describe_account(&account)))
 }
 
-async fn send_test(admin: &AdminService, to: &EmailAddress, page: Page) -> UiResult {
+async fn send_test(admin: &Administration, to: &EmailAddress, page: Page) -> UiResult {
     let (request, process) = context::<Arc<dyn Process>>()?;
-    admin.send_test_email(process.mailer(), to, Some(request.context.session.handle)).await?;
+    admin.email().send_test(process.mailer(), to, Some(request.context.session.handle)).await?;
     let address = to.to_string();
     let text =
         if site().demo { t!("console-test-email-in-outbox") } else { t!("console-test-email-sent", address = address) };

@@ -4,7 +4,7 @@ use postern_core::port::{MailServer, StoreStatus};
 
 use super::components::Status;
 use crate::admin::status_api::Process;
-use crate::admin::{AdminService, MailStatus, Result};
+use crate::admin::{Administration, MailStatus, Result};
 use crate::ui::prelude::*;
 
 pub struct Health {
@@ -17,9 +17,9 @@ pub struct Health {
 }
 
 impl Health {
-    pub async fn load(admin: &AdminService, process: &dyn Process) -> Result<Self> {
+    pub async fn load(admin: &Administration, process: &dyn Process) -> Result<Self> {
         Ok(Self {
-            mail: admin.mail_status().await?,
+            mail: admin.email().status().await?,
             store: process.store_status().await,
             mail_server: process.mail_server(),
             mail_failure: process.mail_failure(),

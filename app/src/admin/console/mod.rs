@@ -28,10 +28,7 @@ use http::StatusCode;
 use http::request::Parts;
 use postern_core::model::{Permission, Refusal, Role, SessionContext, Timestamp};
 
-use super::access::Authorizer;
-use super::error::{AdminRefusal, Result, UseCaseError};
-use super::service::AdminService;
-use super::views::AccountView;
+use crate::admin::{AccountView, AdminError, AdminRefusal, Administration, Authorizer, RequestRefusal, Result, Totals};
 use crate::ui::path::OPEN_DEMO_CONSOLE;
 use crate::ui::prelude::*;
 use crate::ui::{RefusedForm, handle_refusal, sign_in_first};
@@ -68,37 +65,18 @@ pub(super) struct Frame {
     pub has_directory: bool,
 }
 
-/// How many items the lists of the sidebar have.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Totals {
-    pub people: usize,
-    pub groups: usize,
-    pub applications: usize,
-}
-
-impl Totals {
-    async fn load(admin: &AdminService) -> Result<Self> {
-        let catalog = admin.registry.current().await?;
-        Ok(Self {
-            people: admin.people.total().await?,
-            groups: catalog.groups().iter().count(),
-            applications: catalog.applications().count(),
-        })
-    }
-}
-
 impl Frame {
     /// Returns the frame of a page, without a flash message.
-    async fn load(admin: &AdminService, page: Page) -> Result<Self> {
+    async fn load(admin: &Administration, page: Page) -> Result<Self> {
         let request = request()?;
-        let permissions = Permission::ALL.into_iter().filter(|permission| admin.has(*permission)).collect();
+        let permissions = Permission::ALL.into_iter().filter(|permission| admin.operator().has(*permission)).collect();
         let role = if request.context.is_signed_in() {
             request.state().await?.user().role().map(|grant| grant.role)
         } else {
             None
         };
-        let totals = Totals::load(admin).await?;
-        let has_directory = admin.directory.settings().is_some();
+        let totals = admin.overview().totals().await?;
+        let has_directory = admin.directory().settings().is_some();
         Ok(Self { page, permissions, flash: FlashMessage::default(), now: site().now(), role, totals, has_directory })
     }
 
@@ -117,9 +95,9 @@ impl Frame {
     }
 
     /// Shows a refusal of the page's own query like that of a form, and returns `None` instead.
-    pub fn or_show<T>(&mut self, result: Result<T>) -> Result<Option<T>> {
-        match result {
-            Err(UseCaseError::Refused(refusal)) if refusal != AdminRefusal::Forbidden => {
+    pub fn or_show<T>(&mut self, result: Result<T, impl Into<AdminError<AdminRefusal>>>) -> Result<Option<T>> {
+        match result.map_err(Into::into) {
+            Err(AdminError::Refused(refusal)) if refusal != AdminRefusal::Request(RequestRefusal::Forbidden) => {
                 self.flash = refusal.into();
                 Ok(None)
             }
@@ -133,10 +111,10 @@ fn permissions_to_change(has_role: bool, permission: Permission) -> impl Iterato
     has_role.then_some(Permission::ManageRoles).into_iter().chain([permission])
 }
 
-/// Like [`Frame::may_change`], but fails as [`AdminService::require`] does.
-fn require_to_change(admin: &AdminService, has_role: bool, permission: Permission) -> Result<()> {
+/// Like [`Frame::may_change`], but fails as `Operator::require` does.
+fn require_to_change(admin: &Administration, has_role: bool, permission: Permission) -> Result<()> {
     for permission in permissions_to_change(has_role, permission) {
-        admin.require(permission)?;
+        admin.operator().require(permission)?;
     }
     Ok(())
 }
@@ -146,7 +124,7 @@ async fn authorize_session(
     authorizer: &Authorizer,
     context: &SessionContext,
     state: Option<&SessionState>,
-) -> Result<AdminService> {
+) -> Result<Administration> {
     let by_role = state.map_or(Err(Refusal::NoSession.into()), |state| authorizer.for_session(context, state));
     if by_role.is_err()
         && let Some(demo) = authorizer.for_demo(context).await?
@@ -157,7 +135,7 @@ async fn authorize_session(
 }
 
 /// Returns the use cases with the permissions of the current request.
-async fn authorize() -> Result<AdminService> {
+async fn authorize() -> Result<Administration> {
     let (request, authorizer) = context::<Authorizer>()?;
     let state = if request.context.is_signed_in() { Some(request.state().await?) } else { None };
     authorize_session(&authorizer, &request.context, state.as_deref()).await
@@ -165,17 +143,17 @@ async fn authorize() -> Result<AdminService> {
 
 /// Loads a page for an operator. Anybody else is asked to sign in or to verify a key, or is told what is missing.
 ///
-/// A page with a form calls [`AdminService::require`] first, so that a step-up comes before the form is filled in, and
+/// A page with a form calls `Operator::require` first, so that a step-up comes before the form is filled in, and
 /// returns to the same URL.
 fn load<'a, F: Future<Output = Result<Reply>> + Send + 'a>(
     page: Page,
-    load: impl FnOnce(AdminService, Frame) -> F + Send + 'a,
+    load: impl FnOnce(Administration, Frame) -> F + Send + 'a,
 ) -> BoxFuture<'a, UiResult> {
     load_with(page, Box::new(|admin, frame| load(admin, frame).boxed())).boxed()
 }
 
 /// The part of a page that differs. It is boxed, so that the binary has the rest once rather than for each page.
-type Loader<'a> = Box<dyn FnOnce(AdminService, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
+type Loader<'a> = Box<dyn FnOnce(Administration, Frame) -> BoxFuture<'a, Result<Reply>> + Send + 'a>;
 
 async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
     let request = request()?;
@@ -185,23 +163,21 @@ async fn load_with(page: Page, load: Loader<'_>) -> UiResult {
         let flash = request.flash(page).await?.filter(|flash| !is_about_another_object(flash)).unwrap_or_default();
         let frame = Frame { flash, ..Frame::load(&admin, page).await? };
         match load(admin, frame.clone()).await {
-            Err(UseCaseError::Refused(refusal)) if !matches!(refusal, AdminRefusal::Shared(Refusal::StepUp { .. })) => {
-                Ok(no_access::refusal_reply(frame, &refusal))
-            }
+            Err(AdminError::Refused(refusal)) if !refusal.is_step_up() => Ok(no_access::refusal_reply(frame, &refusal)),
             reply => reply,
         }
     };
     match reply.await {
         Ok(reply) => Ok(reply),
-        Err(UseCaseError::InternalError(error)) => Err(error.into()),
-        Err(UseCaseError::Refused(refusal @ AdminRefusal::Shared(Refusal::StepUp { .. }))) => {
+        Err(AdminError::InternalError(error)) => Err(error.into()),
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => {
             let form = RefusedForm { query: query_string(), ..RefusedForm::for_page(page, Vec::new()) };
             Ok(handle_refusal(&request, form, refusal.into()).await?)
         }
-        Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::NoSession))) if !site.demo => {
+        Err(AdminError::Refused(AdminRefusal::Request(RequestRefusal::Shared(Refusal::NoSession)))) if !site.demo => {
             Ok(sign_in_first(&site, page, &query_string()))
         }
-        Err(UseCaseError::Refused(_)) => {
+        Err(AdminError::Refused(_)) => {
             let state = request.state().await?;
             let is_demo_visitor = site.demo && !request.context.is_signed_in();
             let status = if is_demo_visitor { StatusCode::OK } else { StatusCode::FORBIDDEN };

@@ -2,8 +2,7 @@
 
 use super::Frame;
 use super::components::{ConsolePage, SCRIPTS};
-use crate::admin::AdminRefusal;
-use crate::admin::service::has_confirmed_key;
+use crate::admin::{AdminRefusal, RequestRefusal, has_confirmed_key};
 use crate::api::ToProblem as _;
 use crate::i18n::Message;
 use crate::ui::prelude::*;
@@ -12,7 +11,7 @@ use crate::users::SessionState;
 /// Tells an operator why a page was refused, with the status that the admin API gives for the same reason.
 pub fn refusal_reply(frame: Frame, refusal: &AdminRefusal) -> Reply {
     let message = match refusal {
-        AdminRefusal::Forbidden => message!("admin-no-access"),
+        AdminRefusal::Request(RequestRefusal::Forbidden) => message!("admin-no-access"),
         _ => Message::new(t!("console-cannot-show"), refusal.message()),
     };
     Reply::page(message.title.clone(), SCRIPTS, refused_view(frame, message)).status(refusal.to_problem().status())

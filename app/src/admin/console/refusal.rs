@@ -2,21 +2,29 @@
 
 use postern_core::model::Refusal;
 
-use crate::admin::AdminRefusal;
+use crate::admin::{AdminRefusal, ApplicationRefusal, RequestRefusal};
 use crate::applications::{InvalidField, MAX_MEMBERS};
 
 /// Explains a refusal. It names fields by their labels, rather than as the admin API does.
 pub fn explain(refusal: &AdminRefusal) -> String {
     let field = match refusal {
-        AdminRefusal::InvalidApplication(field) => field,
-        AdminRefusal::Invalid(field) if field == "path" => return t!("console-access-invalid-path"),
-        AdminRefusal::Invalid(field) if field == "admits" => return t!("console-access-contradiction"),
-        AdminRefusal::Invalid(field) | AdminRefusal::Shared(Refusal::BadSetting(field)) => return invalid_field(field),
-        AdminRefusal::UnknownGroup { name, .. } => return t!("admin-refusal-no-group", name = name.as_str()),
-        AdminRefusal::RadiusClientTaken { client, name } => {
+        AdminRefusal::Application(ApplicationRefusal::Invalid(field)) => field,
+        AdminRefusal::Request(RequestRefusal::Invalid(field)) if field == "path" => {
+            return t!("console-access-invalid-path");
+        }
+        AdminRefusal::Request(RequestRefusal::Invalid(field)) if field == "admits" => {
+            return t!("console-access-contradiction");
+        }
+        AdminRefusal::Request(RequestRefusal::Invalid(field) | RequestRefusal::Shared(Refusal::BadSetting(field))) => {
+            return invalid_field(field);
+        }
+        AdminRefusal::Request(RequestRefusal::UnknownGroup { name, .. }) => {
+            return t!("admin-refusal-no-group", name = name.as_str());
+        }
+        AdminRefusal::Application(ApplicationRefusal::RadiusClientTaken { client, name }) => {
             return t!("application-radius-client-taken", client = client, name = name);
         }
-        AdminRefusal::InvalidHost { host, problem } => return problem.describe(host),
+        AdminRefusal::Application(ApplicationRefusal::InvalidHost { host, problem }) => return problem.describe(host),
         _ => return refusal.message(),
     };
     let label = match field {

@@ -12,7 +12,7 @@ use super::email::{server_reply, test_email_section};
 use super::health::Health;
 use super::{Frame, directory, load};
 use crate::admin::status_api::Process;
-use crate::admin::{AdminService, MailStatus, Result};
+use crate::admin::{Administration, MailStatus, Result};
 use crate::i18n::{self, time};
 use crate::settings::Settings;
 use crate::ui::prelude::*;
@@ -24,13 +24,13 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let (request, process) = context::<Arc<dyn Process>>()?;
     let health = Health::load(&admin, process.as_ref()).await?;
     let own_address = if request.context.is_signed_in() { address_of(request.state().await?.user())? } else { None };
     let own_address = own_address.map(|address| address.to_string()).unwrap_or_default();
     let has_backups = process.backup_status().await.is_some();
-    let view = view(frame, &admin.backend.settings, &health, &own_address, has_backups);
+    let view = view(frame, admin.overview().settings(), &health, &own_address, has_backups);
     Ok(Reply::page(t!("console-settings"), SCRIPTS, view))
 }
 

@@ -2,6 +2,7 @@
 //! recovery link or role.
 
 use std::slice;
+use std::sync::Arc;
 
 use postern_core::assurance;
 use postern_core::engine::{InternalError, Transaction};
@@ -10,29 +11,72 @@ use postern_core::model::{
     SourceEntry, User,
 };
 
-use crate::admin::error::{AdminRefusal, Result, UseCaseError};
+use crate::admin::accounts::{AccountRefusal, AccountService, require_other_administrator};
+use crate::admin::administration::Administration;
+use crate::admin::error::{AdminError, RequestRefusal, wraps};
+use crate::admin::groups::{GroupRefusal, GroupService};
+use crate::admin::invitations::InvitationService;
 use crate::admin::operator::Operator;
-use crate::admin::service::{AdminService, account_mut, record_change};
+use crate::admin::targets::{Targets, account_mut, record_change};
 use crate::applications::Groups;
-use crate::audit::{Action, ActorKind};
+use crate::audit::Action;
+use crate::backend::Backend;
 use crate::directory::plan::Change;
 use crate::directory::{ChangeKind, EntryProblemKind};
-use crate::users::Suspension;
-use crate::users::{UserEdit, address_factor, address_of, has_unverified_address, user_names};
+use crate::users::{
+    ApiKeys, Suspension, UserEdit, Users, address_factor, address_of, has_unverified_address, user_names,
+};
 
-impl AdminService {
-    /// Returns a service whose changes are recorded as the directory's.
-    pub(super) fn as_directory(&self) -> Self {
-        self.acting_as(Operator::unrestricted(ActorKind::Directory, None))
+/// Why a change is not applied. The run reports it, and goes on.
+#[derive(PartialEq, Eq)]
+enum ApplyRefusal {
+    Request(RequestRefusal),
+    Account(AccountRefusal),
+    Group(GroupRefusal),
+    /// The account is no longer the one for which the change was planned.
+    Outdated,
+}
+
+wraps!(ApplyRefusal, Account(AccountRefusal), Group(GroupRefusal));
+
+type Result<T, E = AdminError<ApplyRefusal>> = std::result::Result<T, E>;
+
+/// Applies the changes of a plan, as one actor.
+#[derive(Clone)]
+pub(super) struct Applier {
+    pub(super) operator: Operator,
+    targets: Targets,
+    groups: GroupService,
+    accounts: AccountService,
+    invitations: InvitationService,
+    backend: Arc<Backend>,
+    users: Users,
+    api_keys: Arc<dyn ApiKeys>,
+}
+
+impl Administration {
+    pub(super) fn applier(&self) -> Applier {
+        Applier {
+            operator: self.operator().clone(),
+            targets: self.targets(),
+            groups: self.groups(),
+            accounts: self.accounts(),
+            invitations: self.invitations(),
+            backend: self.dependencies.backend.clone(),
+            users: self.dependencies.users.clone(),
+            api_keys: self.dependencies.api_keys.clone(),
+        }
     }
+}
 
+impl Applier {
     /// Creates mapped groups, so that applications can admit them even while they are empty.
     pub(super) async fn create_mapped_groups(&self, names: &[GroupName]) -> Result<(), InternalError> {
         for name in names {
             match self.create_mapped_group(name).await {
                 // A refusal means that there are too many groups. The members of this one are then reported.
-                Ok(()) | Err(UseCaseError::Refused(_)) => {}
-                Err(UseCaseError::InternalError(error)) => return Err(error),
+                Ok(()) | Err(AdminError::Refused(_)) => {}
+                Err(AdminError::InternalError(error)) => return Err(error),
             }
         }
         Ok(())
@@ -41,7 +85,7 @@ impl AdminService {
     async fn create_mapped_group(&self, name: &GroupName) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            self.stage_groups(&mut tx, slice::from_ref(name)).await?;
+            self.groups.stage_groups(&mut tx, slice::from_ref(name)).await?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }
@@ -49,9 +93,9 @@ impl AdminService {
     }
 
     /// Checks that the operator may let an entry decide about this account, which includes enabling it.
-    pub(super) fn check_may_link(&self, user: &User) -> Result<(), AdminRefusal> {
-        self.check_target(user)?;
-        if user.role().is_some() { self.require_person() } else { Ok(()) }
+    pub(super) fn check_may_link(&self, user: &User) -> Result<(), RequestRefusal> {
+        self.operator.check_target(user)?;
+        if user.role().is_some() { self.operator.require_person() } else { Ok(()) }
     }
 
     /// Applies a change. Returns why it could not, if the reason is this account's alone.
@@ -62,7 +106,7 @@ impl AdminService {
     ) -> Result<Option<EntryProblemKind>, InternalError> {
         match self.commit_directory_change(change, invites).await {
             Ok(()) => Ok(None),
-            Err(UseCaseError::Refused(AdminRefusal::LastAdministrator)) => {
+            Err(AdminError::Refused(ApplyRefusal::Account(AccountRefusal::LastAdministrator))) => {
                 self.apply_without_disabling(change).await?;
                 Ok(Some(EntryProblemKind::LastAdministrator))
             }
@@ -84,9 +128,9 @@ impl AdminService {
     async fn commit_directory_change(&self, change: &Change<'_>, invites: bool) -> Result<()> {
         let mut tx = self.backend.begin();
         loop {
-            let groups = self.stage_groups(&mut tx, &change.after.groups).await?;
+            let groups = self.groups.stage_groups(&mut tx, &change.after.groups).await?;
             let mut edit = match change.account {
-                Some(account) => self.edit(&mut tx, account.id).await?,
+                Some(account) => self.targets.edit(&mut tx, account.id).await?,
                 None => self.create_joiner(&mut tx, change).await?,
             };
             self.check_planned_for(change, &edit.user, &groups.all)?;
@@ -95,7 +139,7 @@ impl AdminService {
                 && invites
                 && let Some(invitation) = edit.user.invitation().copied()
             {
-                self.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
+                self.invitations.send_invitation(&mut tx, &mut edit, invitation, &groups.all).await?;
             }
             self.users.save(&mut tx, edit).await?;
             if tx.commit().await?.is_done() {
@@ -106,8 +150,8 @@ impl AdminService {
 
     /// Begins the account of a joiner. Nobody can sign in to it until its invitation is sent.
     async fn create_joiner(&self, tx: &mut Transaction<'_>, change: &Change<'_>) -> Result<UserEdit<'_>> {
-        self.authorise_again(tx).await?;
-        let address = change.after.address.as_ref().ok_or_else(|| AdminRefusal::invalid("address"))?;
+        self.operator.authorise_again(tx).await?;
+        let address = change.after.address.as_ref().ok_or_else(|| RequestRefusal::invalid("address"))?;
         let id = self.backend.entropy.id();
         let user_name = user_names::generate_from(&self.backend, tx, id, change.user_name.as_deref()).await?;
         let mut account = Account::new(user_name, change.language.unwrap_or_default(), tx.now);
@@ -134,7 +178,7 @@ impl AdminService {
             _ => true,
         };
         let follows_same_entry = followed.as_ref() == change.before();
-        if follows_same_entry && is_adoptable { Ok(()) } else { Err(AdminRefusal::ChangedSincePreview.into()) }
+        if follows_same_entry && is_adoptable { Ok(()) } else { Err(ApplyRefusal::Outdated.into()) }
     }
 
     /// Gives an account the name, the groups and the status of `entry`, each with its audit event.
@@ -146,46 +190,46 @@ impl AdminService {
         entry: SourceEntry,
         groups: &Groups,
     ) -> Result<()> {
-        let address = address_of(&edit.user)?.ok_or(AdminRefusal::NoAccount)?;
+        let address = address_of(&edit.user)?.ok_or(RequestRefusal::NoAccount)?;
         let account = account_mut(&mut edit.user)?;
         let mut events = Vec::new();
         match change.kind() {
             ChangeKind::Create => {
-                events.push(self.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
+                events.push(self.operator.event(Action::DirectoryAccountAdded).address(&address).detail(&entry.dn));
             }
-            ChangeKind::Adopt => events.push(self.event(Action::DirectoryLinked).detail(&entry.dn)),
+            ChangeKind::Adopt => events.push(self.operator.event(Action::DirectoryLinked).detail(&entry.dn)),
             ChangeKind::Disable | ChangeKind::Update | ChangeKind::Enable => {}
         }
         if entry.display_name.is_some() && entry.display_name != account.display_name {
             account.display_name.clone_from(&entry.display_name);
             if change.kind() != ChangeKind::Create {
-                events.push(self.event(Action::AccountRenamed));
+                events.push(self.operator.event(Action::AccountRenamed));
             }
         }
         if let Some(proposed) = entry.proposed_address(&address.normalized())
             && account.source_entry().and_then(|before| before.address.as_ref()) != Some(proposed)
         {
-            events.push(self.event(Action::AddressProposed).address(proposed));
+            events.push(self.operator.event(Action::AddressProposed).address(proposed));
         }
         for (action, name) in follow_groups(account, &entry.groups, groups)? {
-            events.push(self.event(action).detail(name));
+            events.push(self.operator.event(action).detail(name));
         }
         let disabled_at = account.disabled_by_directory_at();
         let is_enabled = entry.is_enabled();
         account.directory = Some(Box::new(DirectoryLink { entry, disabled_at }));
         if is_enabled && disabled_at.is_some() {
             self.mark_enabled(tx, edit).await?;
-            events.push(self.event(Action::AccountEnabled));
+            events.push(self.operator.event(Action::AccountEnabled));
         } else if !is_enabled && disabled_at.is_none() {
             self.mark_disabled(tx, edit).await?;
-            events.push(self.event(Action::AccountDisabled));
+            events.push(self.operator.event(Action::AccountDisabled));
         }
         Ok(events.into_iter().try_for_each(|event| record_change(edit, event.into()))?)
     }
 
     async fn mark_disabled(&self, tx: &mut Transaction<'_>, edit: &mut UserEdit<'_>) -> Result<()> {
-        // Checked as the directory, because the command line, which may be linking the entry, needs no successor.
-        self.as_directory().require_successor(tx, edit).await?;
+        // This holds for the command line too, which may be linking the entry.
+        require_other_administrator(tx, edit).await?;
         assurance::disable_by_directory(&mut edit.user, tx.now);
         Ok(self.api_keys.suspend_keys(tx, edit.id, &edit.user, Suspension::Disabled).await?)
     }
@@ -194,7 +238,7 @@ impl AdminService {
         if let Some(link) = &mut account_mut(&mut edit.user)?.directory {
             link.disabled_at = None;
         }
-        self.resume_if_enabled(tx, edit).await
+        Ok(self.accounts.resume_if_enabled(tx, edit).await?)
     }
 }
 
@@ -204,7 +248,7 @@ fn follow_groups<'g>(
     account: &mut Account,
     wanted: &[GroupId],
     groups: &'g Groups,
-) -> Result<Vec<(Action, &'g GroupName)>, AdminRefusal> {
+) -> Result<Vec<(Action, &'g GroupName)>, GroupRefusal> {
     let is_lost = |id: &GroupId| account.has_group_from_directory(*id) && !wanted.contains(id);
     let left: Vec<GroupId> = account.groups.iter().copied().filter(is_lost).collect();
     let joined: Vec<GroupId> = wanted.iter().copied().filter(|id| !account.groups.contains(id)).collect();
@@ -212,7 +256,7 @@ fn follow_groups<'g>(
     account.groups.extend(&joined);
     account.groups.sort();
     if !joined.is_empty() && account.groups.len() > MAX_MEMBERSHIPS {
-        return Err(AdminRefusal::TooMany);
+        return Err(GroupRefusal::TooManyMemberships);
     }
     let left = left.into_iter().map(|id| (Action::GroupLeft, id));
     let joined = joined.into_iter().map(|id| (Action::GroupJoined, id));
@@ -220,11 +264,11 @@ fn follow_groups<'g>(
 }
 
 /// Lets a run go on after an error that concerns one account. An outage of the store ends it.
-fn skip_account(error: UseCaseError) -> Result<(), InternalError> {
+fn skip_account(error: AdminError<ApplyRefusal>) -> Result<(), InternalError> {
     match error {
-        UseCaseError::Refused(_) => Ok(()),
-        UseCaseError::InternalError(error @ InternalError::Store(_)) => Err(error),
-        UseCaseError::InternalError(error) => {
+        AdminError::Refused(_) => Ok(()),
+        AdminError::InternalError(error @ InternalError::Store(_)) => Err(error),
+        AdminError::InternalError(error) => {
             tracing::error!(%error, "a directory run has skipped an account");
             Ok(())
         }

@@ -9,7 +9,7 @@ mod reset;
 pub mod samples;
 
 use super::service::SampleCompany;
-use crate::admin::{AdminService, Authorizer};
+use crate::admin::{Administration, Authorizer};
 use crate::oidc::Provider;
 use crate::session::Notes;
 use crate::ui::Routes;
@@ -18,7 +18,13 @@ use crate::users::Users;
 pub use cards::EntryCards;
 
 /// Returns the routes. They need the demo's authenticator as context.
-pub fn routes(company: SampleCompany, admin: &AdminService, users: Users, provider: Provider, notes: Notes) -> Routes {
+pub fn routes(
+    company: SampleCompany,
+    admin: &Administration,
+    users: Users,
+    provider: Provider,
+    notes: Notes,
+) -> Routes {
     Routes::from_iter([company::routes(), entry::routes(), reset::routes(), application::routes()])
         .provide(company)
         .provide(Authorizer::new(admin))

@@ -269,7 +269,7 @@ async fn totp_session_cannot_reinstate_suspended_key_if_an_approved_key_exists()
     report_latest(&app).await;
     let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     let fingerprint = ada.fingerprint(ada.register(&mut Authenticator::new(2)).await).await;
-    app.portal.admin.approve_key(&ADA, &fingerprint).await.done();
+    app.portal.admin.accounts().approve_key(&ADA, &fingerprint).await.done();
     let refusal = app.portal.accounts.keep_factor(&ada.context, id).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
 }
@@ -312,7 +312,7 @@ async fn reverting_email_change_requires_older_factor_and_invalidates_later_link
         app.notifications_sent_by(async { ada.submit_factor(&totp(&phone.code(app.now()))).await.done() }).await;
     assert_eq!((emails[0].to.to_string().as_str(), link_token_in(&emails[0])), ("carol@example.net", None));
     assert!(!intruder.has_valid_session().await);
-    let account = app.portal.admin.account(&ADA).await.done();
+    let account = app.portal.admin.inspection().account(&ADA).await.done();
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
         assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::LinkExpired);

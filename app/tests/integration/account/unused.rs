@@ -40,7 +40,7 @@ async fn unused_account_expires_and_its_address_can_be_released() {
     let (ada, phone) = with_totp(&app).await;
     app.advance(MONTH);
     delete_unused(&app).await;
-    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().release_address(&ADA.parse().expect("an address")).await.done();
     let recreated = app.visitor().await.sign_in(ADA).await;
     assert!(!is_same_account(&recreated, &ada));
     assert_eq!((recreated.level().await, recreated.enrolled().await.len()), (1, 1));
@@ -100,7 +100,7 @@ async fn pending_sign_in_does_not_extend_account_expiry() {
     delete_unused(&app).await;
     let correct_code = crate::harness::accounts::totp(&phone.code(app.now()));
     assert!(visitor.submit_factor(&correct_code).await.is_err());
-    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().release_address(&ADA.parse().expect("an address")).await.done();
     assert!(!is_same_account(&sign_in(&app).await, &ada));
 }
 

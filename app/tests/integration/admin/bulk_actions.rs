@@ -1,6 +1,8 @@
 //! Actions on several people, and reminders.
 
-use postern_app::admin::{AccountQuery, AdminRefusal, BulkAction, MAX_BULK, Reminder, Selection, Skip};
+use postern_app::admin::{
+    AccountQuery, BulkAction, EmailRefusal, GroupRefusal, MAX_BULK, Reminder, RequestRefusal, Selection, Skip,
+};
 use postern_app::users::Invitee;
 use postern_core::model::{GroupName, Language, Refusal, UserId};
 
@@ -8,11 +10,16 @@ use crate::harness::accounts::{BOB, HOUR, email_account, with_totp};
 use crate::harness::{ADA, ResultExt, TestApp};
 
 async fn id_of(app: &TestApp, address: &str) -> UserId {
-    app.portal.admin.account(&address).await.done().id.parse().expect("an id")
+    app.portal.admin.inspection().account(&address).await.done().id.parse().expect("an id")
 }
 
 async fn invite(app: &TestApp, address: &str) -> UserId {
-    app.portal.admin.invite(Invitee::new(address.parse().expect("an address"), Language::English)).await.done();
+    app.portal
+        .admin
+        .invitations()
+        .invite(Invitee::new(address.parse().expect("an address"), Language::English))
+        .await
+        .done();
     id_of(app, address).await
 }
 
@@ -24,21 +31,21 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
         let admin = &app.portal.admin;
         let staff: GroupName = "staff".parse().expect("a group");
         email_account(&app).await;
-        admin.add_to_group(&ADA, &staff).await.done();
+        admin.groups().add_member(&ADA, &staff).await.done();
         let mut people = vec![id_of(&app, ADA).await, invite(&app, BOB).await];
         for address in ["revoked@example.org", "disabled@example.org", "deleted@example.org"] {
             people.push(invite(&app, address).await);
         }
-        admin.revoke_invitation(&"revoked@example.org".parse().expect("an address")).await.done();
-        admin.disable(&"disabled@example.org").await.done();
-        admin.delete_account(&"deleted@example.org").await.done();
+        admin.invitations().revoke(&"revoked@example.org".parse().expect("an address")).await.done();
+        admin.accounts().disable(&"disabled@example.org").await.done();
+        admin.accounts().delete(&"deleted@example.org").await.done();
 
         let group = action.needs_group().then_some(&staff);
-        let preview = admin.preview_bulk_action(action, group, Selection::People(people.clone())).await.done();
+        let preview = admin.people().preview_bulk_action(action, group, Selection::People(people.clone())).await.done();
         let predicted: Vec<_> = preview.entries.into_iter().map(|entry| (entry.id, entry.skip)).collect();
         assert!(predicted.iter().any(|(_, skip)| skip.is_none()), "{action:?}");
-        assert_eq!(predicted[4].1, Some(Skip::Refused(AdminRefusal::NoAccount)));
-        assert_eq!(admin.apply_bulk_action(action, group, &people).await.done(), predicted, "{action:?}");
+        assert_eq!(predicted[4].1, Some(Skip::Refused(RequestRefusal::NoAccount.into())));
+        assert_eq!(admin.people().apply_bulk_action(action, group, &people).await.done(), predicted, "{action:?}");
     }
 }
 
@@ -46,7 +53,8 @@ async fn preview_predicts_the_result_of_every_action_for_every_person() {
 async fn person_who_is_selected_twice_gets_one_email() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
-    let results = app.portal.admin.apply_bulk_action(BulkAction::ResendInvitation, None, &[bob, bob]).await.done();
+    let results =
+        app.portal.admin.people().apply_bulk_action(BulkAction::ResendInvitation, None, &[bob, bob]).await.done();
     assert_eq!(results, [(bob, None)]);
     assert_eq!(app.emails().await.len(), 2, "the invitation, and one more");
 }
@@ -56,22 +64,22 @@ async fn long_list_is_changed_in_steps_that_miss_nobody() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let file: Vec<String> = (0..MAX_BULK + 2).map(|number| format!("p{number}@example.org")).collect();
-    admin.import_invitations(&file.join("\n"), &[], Language::English).await.done();
+    admin.invitations().import(&file.join("\n"), &[], Language::English).await.done();
     let query = AccountQuery { status: Some("invited".to_owned()), ..AccountQuery::default() };
     let mut cursor = None;
     for expected in [(MAX_BULK, 2), (2, 0)] {
         let selection = Selection::Matching { query: query.clone(), cursor };
-        let preview = admin.preview_bulk_action(BulkAction::Disable, None, selection).await.done();
+        let preview = admin.people().preview_bulk_action(BulkAction::Disable, None, selection).await.done();
         assert_eq!((preview.entries.len(), preview.remaining), expected);
         let people: Vec<_> = preview.entries.iter().map(|entry| entry.id).collect();
-        admin.apply_bulk_action(BulkAction::Disable, None, &people).await.done();
+        admin.people().apply_bulk_action(BulkAction::Disable, None, &people).await.done();
         cursor = preview.next;
     }
-    assert_eq!((cursor, admin.accounts(&query, None).await.done().total), (None, 0));
+    assert_eq!((cursor, admin.inspection().accounts(&query, None).await.done().total), (None, 0));
 
     let too_many = vec![UserId::from([1; 16]); MAX_BULK + 1];
-    let refused = admin.apply_bulk_action(BulkAction::Disable, None, &too_many).await;
-    assert_eq!(refused.refusal(), AdminRefusal::Invalid("person".to_owned()));
+    let refused = admin.people().apply_bulk_action(BulkAction::Disable, None, &too_many).await;
+    assert_eq!(refused.refusal(), RequestRefusal::Invalid("person".to_owned()).into());
 }
 
 #[tokio::test]
@@ -79,9 +87,9 @@ async fn unknown_group_is_refused_and_not_created() {
     let app = TestApp::open().await;
     let bob = invite(&app, BOB).await;
     let group: GroupName = "admins".parse().expect("a group");
-    let refused = app.portal.admin.apply_bulk_action(BulkAction::AddToGroup, Some(&group), &[bob]).await;
-    assert_eq!(refused.refusal(), AdminRefusal::NoGroup(group));
-    assert_eq!(app.portal.admin.groups().await.done(), []);
+    let refused = app.portal.admin.people().apply_bulk_action(BulkAction::AddToGroup, Some(&group), &[bob]).await;
+    assert_eq!(refused.refusal(), GroupRefusal::NotFound(group));
+    assert_eq!(app.portal.admin.groups().list().await.done(), []);
 }
 
 #[tokio::test]
@@ -89,20 +97,20 @@ async fn reminder_asks_only_for_what_the_person_lacks() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     with_totp(&app).await;
-    assert_eq!(admin.remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), AdminRefusal::NoReminderNeeded);
+    assert_eq!(admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal(), EmailRefusal::NoReminderNeeded);
 
     let passkey =
         Reminder { level: 3, application: Some("Payroll".to_owned()), starts_at: Some(app.now() + HOUR * 48) };
-    admin.remind(&ADA, &passkey).await.done();
+    admin.email().remind(&ADA, &passkey).await.done();
     let email = app.emails().await.pop().expect("a reminder");
     let text = email.text.expose();
     assert_eq!(email.to.to_string(), ADA);
     assert!(text.contains("From ") && text.contains("you need a passkey to open Payroll"), "{text}");
 
     invite(&app, BOB).await;
-    assert_eq!(admin.remind(&BOB, &passkey).await.refusal(), AdminRefusal::NeverSignedIn);
-    admin.disable(&ADA).await.done();
-    assert_eq!(admin.remind(&ADA, &passkey).await.refusal(), Refusal::AccountDisabled.into());
+    assert_eq!(admin.email().remind(&BOB, &passkey).await.refusal(), EmailRefusal::NeverSignedIn);
+    admin.accounts().disable(&ADA).await.done();
+    assert_eq!(admin.email().remind(&ADA, &passkey).await.refusal(), Refusal::AccountDisabled.into());
 }
 
 #[tokio::test]
@@ -113,15 +121,15 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
         invite(&app, ADA).await;
     }
     let file = "address\nada.byron+1@example.org\nada.byron+2@example.org";
-    let details = admin.import_invitations(file, &[], Language::English).await.refusal().details();
+    let details = admin.invitations().import(file, &[], Language::English).await.refusal().details();
     assert!(details.len() == 1 && details[0].starts_with("Line 3"), "{details:?}");
 
     let ada = invite(&app, ADA).await;
     let bob = invite(&app, BOB).await;
-    let refusal = AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 };
+    let refusal = EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 };
     let subaddress = Invitee::new("ada.byron+1@example.org".parse().expect("an address"), Language::English);
-    assert_eq!(admin.invite(subaddress).await.refusal(), refusal);
-    let results = admin.apply_bulk_action(BulkAction::ResendInvitation, None, &[ada, bob]).await.done();
+    assert_eq!(admin.invitations().invite(subaddress).await.refusal(), refusal);
+    let results = admin.people().apply_bulk_action(BulkAction::ResendInvitation, None, &[ada, bob]).await.done();
     assert_eq!(results, [(ada, Some(Skip::Refused(refusal))), (bob, None)]);
     assert_eq!(app.emails().await.iter().filter(|email| email.to.to_string() != BOB).count(), 10);
 
@@ -135,8 +143,8 @@ async fn eleventh_reminder_in_a_day_is_refused() {
     let admin = &app.portal.admin;
     email_account(&app).await;
     for _ in 0..10 {
-        admin.remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
+        admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.done();
     }
-    let refusal = admin.remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
-    assert_eq!(refusal, AdminRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
+    let refusal = admin.email().remind(&ADA, &Reminder::SECOND_FACTOR).await.refusal();
+    assert_eq!(refusal, EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
 }

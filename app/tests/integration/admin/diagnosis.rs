@@ -3,8 +3,9 @@
 
 use std::time::Duration;
 
-use postern_app::admin::SignInMethod::{EmailCode, Invitation, Passkey, RecoveryCode, RecoveryLink, SecondFactor};
-use postern_app::admin::{Reason, SignInMethod};
+use postern_app::admin::{
+    EmailCode, Invitation, Passkey, Reason, RecoveryCode, RecoveryLink, SecondFactor, SignInMethod,
+};
 use postern_app::backend::Settings;
 use postern_app::users::Invitee;
 use postern_core::factor::{security_key, totp};
@@ -21,12 +22,12 @@ use crate::harness::accounts::{
 use crate::harness::{ADA, ORIGIN, Options, ResultExt, TestApp, Visitor};
 
 async fn diagnose(app: &TestApp, address: &str) -> (Vec<SignInMethod>, Vec<Reason>) {
-    let diagnosis = app.portal.admin.diagnose(&address, None, None).await.done();
+    let diagnosis = app.portal.admin.diagnosis().diagnose(&address, None, None).await.done();
     (diagnosis.sign_in_methods, diagnosis.reasons)
 }
 
 async fn remove_as_operator(ada: &Visitor, kind: &FactorKind) {
-    ada.app.portal.admin.remove_factor(&ADA, ada.factor(kind).await.expect("a factor")).await.done();
+    ada.app.portal.admin.accounts().remove_factor(&ADA, ada.factor(kind).await.expect("a factor")).await.done();
 }
 
 /// Records the result of delivering the newest email, as the mail worker does.
@@ -91,12 +92,12 @@ async fn passkey_works_while_email_is_rejected() {
 #[tokio::test]
 async fn invitation_works_unless_it_was_rejected_or_revoked() {
     let app = TestApp::open().await;
-    let until = app.portal.admin.invite(invitee(BOB)).await.done().until;
+    let until = app.portal.admin.invitations().invite(invitee(BOB)).await.done().until;
     assert_eq!(diagnose(&app, BOB).await, (vec![Invitation], vec![Reason::Invited { until }]));
     deliver_last_email(&app, Err(&DeliveryError::Permanent("550".to_owned()))).await;
     let (methods, reasons) = diagnose(&app, BOB).await;
     assert_eq!((methods, reasons.last()), (vec![], Some(&Reason::EmailRejected { reply: "550".to_owned() })));
-    app.portal.admin.revoke_invitation(&BOB.parse().expect("an address")).await.done();
+    app.portal.admin.invitations().revoke(&BOB.parse().expect("an address")).await.done();
     assert_eq!(diagnose(&app, BOB).await.1[0], Reason::InvitationRevoked);
 }
 
@@ -107,10 +108,10 @@ async fn invitation_and_recovery_link_end_with_the_role_of_their_issuer() {
     remove_as_operator(&ada, &totp::KIND).await;
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
     let help_desk = operator(&app, "help@example.org", Role::HelpDesk).await.0.as_operator().await.expect("a role");
-    let until = help_desk.issue_recovery_link(&ADA).await.done().expires_at;
-    help_desk.invite(invitee(BOB)).await.done();
+    let until = help_desk.accounts().issue_recovery_link(&ADA).await.done().expires_at;
+    help_desk.invitations().invite(invitee(BOB)).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![RecoveryLink], vec![Reason::RecoveryLinkIssued { until }]));
-    app.portal.admin.revoke_role(&"help@example.org").await.done();
+    app.portal.admin.accounts().revoke_role(&"help@example.org").await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::RecoveryLinkNeeded]));
     assert_eq!(diagnose(&app, BOB).await, (vec![], vec![Reason::InvitationRevoked]));
 }
@@ -181,7 +182,7 @@ async fn network_that_may_start_no_session_is_reported() {
     email_account(&app).await;
     let source: std::net::IpAddr = "203.0.113.9".parse().expect("an address");
     while app.portal.users.begin_session(source.into()).await.is_ok() {}
-    let reasons = app.portal.admin.diagnose(&ADA, Some(source), None).await.done().reasons;
+    let reasons = app.portal.admin.diagnosis().diagnose(&ADA, Some(source), None).await.done().reasons;
     assert_eq!(reasons, [Reason::TooManySessions { until: (app.now() + MINUTE).rfc3339() }]);
 }
 
@@ -189,9 +190,9 @@ async fn network_that_may_start_no_session_is_reported() {
 async fn key_stops_working_when_the_portal_moves_to_another_host() {
     let app = TestApp::open().await;
     with_key(&app).await;
-    let name = app.portal.admin.account(&ADA).await.done().factors.remove(0).name;
+    let name = app.portal.admin.inspection().account(&ADA).await.done().factors.remove(0).name;
     let moved = TestApp::start(Options { origin: "https://sso.example.org", ..app.peer() }).await.portal;
-    let diagnosis = moved.admin.diagnose(&ADA, None, None).await.done();
+    let diagnosis = moved.admin.diagnosis().diagnose(&ADA, None, None).await.done();
     let host = ORIGIN.trim_start_matches("https://").to_owned();
     let reasons = vec![Reason::KeyForOtherHost { name, host }, Reason::RecoveryLinkNeeded];
     assert_eq!((diagnosis.sign_in_methods, diagnosis.reasons), (vec![], reasons));
@@ -220,8 +221,8 @@ async fn operators_changes_to_key_role_and_address_are_reported() {
     let (ada, _) = with_key(&app).await;
     ada.enrol_totp().await;
     remove_as_operator(&ada, &security_key::KIND).await;
-    admin.grant_role(&ADA, Role::Auditor, None).await.done();
-    admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     let reasons = vec![Reason::ApprovedKeyNeeded, Reason::AddressNotVerified, Reason::RoleKeyNeeded];
     assert_eq!(diagnose(&app, BOB).await, (vec![SecondFactor], reasons));
 }
@@ -230,7 +231,7 @@ async fn operators_changes_to_key_role_and_address_are_reported() {
 async fn disabled_account_cannot_sign_in_and_its_subaddress_cannot_sign_up() {
     let app = TestApp::open().await;
     with_key(&app).await;
-    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
     assert_eq!(diagnose(&app, ADA).await, (vec![], vec![Reason::Disabled]));
     let subaddress = ADA.replace('@', "+new@");
     assert_eq!(diagnose(&app, &subaddress).await, (vec![], vec![Reason::MailboxDisabled]));
@@ -256,7 +257,7 @@ async fn mail_outage_rules_out_email_codes_with_and_without_an_account() {
     let reply = "421 try again later";
     for address in [ADA, BOB] {
         assert_eq!(diagnose(&app, address).await.0, [EmailCode]);
-        let diagnosis = app.portal.admin.diagnose(&address, None, Some(reply.into())).await.done();
+        let diagnosis = app.portal.admin.diagnosis().diagnose(&address, None, Some(reply.into())).await.done();
         assert_eq!(diagnosis.sign_in_methods, []);
         assert_eq!(diagnosis.reasons.last(), Some(&Reason::MailServerDown { reply: reply.into() }));
     }

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_app::admin::{AdminRefusal, EmailStatus, LastEmail, MailStatus};
+use postern_app::admin::{EmailRefusal, EmailStatus, LastEmail, MailStatus};
 use postern_app::email::CodeForm;
 use postern_app::users::{Invitee, tables};
 use postern_core::model::{Email, EmailKind, Language};
@@ -34,7 +34,7 @@ impl Mailer for RecordingMailer {
 }
 
 async fn invite(app: &TestApp, to: &str) -> Email {
-    app.portal.admin.invite(Invitee::new(address(to), Language::German)).await.expect("an invitation");
+    app.portal.admin.invitations().invite(Invitee::new(address(to), Language::German)).await.expect("an invitation");
     app.take_email().await
 }
 
@@ -48,7 +48,7 @@ async fn record(app: &TestApp, email: &Email, result: Result<(), &DeliveryError>
 }
 
 async fn last_email(app: &TestApp, account: &str) -> Option<LastEmail> {
-    app.portal.admin.account(&account).await.expect("an account").last_email
+    app.portal.admin.inspection().account(&account).await.expect("an account").last_email
 }
 
 async fn outcome(app: &TestApp) -> (EmailKind, EmailStatus) {
@@ -57,7 +57,7 @@ async fn outcome(app: &TestApp) -> (EmailKind, EmailStatus) {
 }
 
 async fn rejected_count(app: &TestApp) -> usize {
-    app.portal.admin.rejected_invitations().await.expect("a list").count
+    app.portal.admin.inspection().rejected_invitations().await.expect("a list").count
 }
 
 /// Returns the number of records with this name.
@@ -72,14 +72,14 @@ async fn rejected_invitation_is_listed_with_the_reply_until_it_is_sent_again() {
     assert_eq!(outcome(&app).await, (EmailKind::Invitation, EmailStatus::Waiting));
     record(&app, &invite(&app, "bob@example.org").await, Ok(())).await;
     record(&app, &invitation, Err(&rejection())).await;
-    let rejected = app.portal.admin.rejected_invitations().await.expect("a list");
+    let rejected = app.portal.admin.inspection().rejected_invitations().await.expect("a list");
     assert_eq!((rejected.count, rejected.first[0].address.address.as_str()), (1, ADA));
     assert_eq!(rejected.first[0].last_email.as_ref().and_then(|it| it.reply.as_deref()), Some(NO_MAILBOX));
 
     record(&app, &code_email(&app, ADA).await, Ok(())).await;
     assert_eq!(outcome(&app).await, (EmailKind::Invitation, EmailStatus::Rejected), "a code does not hide it");
 
-    app.portal.admin.resend_invitation(&address(ADA)).await.expect("an invitation");
+    app.portal.admin.invitations().resend(&address(ADA)).await.expect("an invitation");
     assert_eq!(rejected_count(&app).await, 0);
     assert_eq!(outcome(&app).await, (EmailKind::Invitation, EmailStatus::Waiting));
 }
@@ -92,8 +92,8 @@ async fn rejected_invitation_is_not_listed_once_it_is_accepted_revoked_or_disabl
     }
     assert_eq!(rejected_count(&app).await, 3);
     app.account(ADA).await;
-    app.portal.admin.revoke_invitation(&address("bob@example.org")).await.expect("revoked");
-    app.portal.admin.disable(&"eve@example.org").await.expect("disabled");
+    app.portal.admin.invitations().revoke(&address("bob@example.org")).await.expect("revoked");
+    app.portal.admin.accounts().disable(&"eve@example.org").await.expect("disabled");
     assert_eq!(rejected_count(&app).await, 0);
 }
 
@@ -104,7 +104,7 @@ async fn result_for_a_former_address_is_neither_shown_nor_recorded() {
     record(&app, &invitation, Err(&rejection())).await;
     // An expired invitation is not sent to the new address.
     app.advance(Duration::from_hours(8 * 24));
-    app.portal.admin.set_address(&"aad@example.org", &address(ADA)).await.expect("an address");
+    app.portal.admin.accounts().set_address(&"aad@example.org", &address(ADA)).await.expect("an address");
     assert_eq!((last_email(&app, ADA).await, rejected_count(&app).await), (None, 0));
 
     record(&app, &code_email(&app, ADA).await, Ok(())).await;
@@ -181,15 +181,16 @@ async fn rejected_invitation_prevents_sign_in_only_while_test_emails_are_rejecte
     let app = TestApp::open().await;
     record(&app, &invite(&app, ADA).await, Err(&rejection())).await;
     let admin = &app.portal.admin;
-    let can_sign_in = async || !admin.diagnose(&ADA, None, None).await.expect("a diagnosis").sign_in_methods.is_empty();
+    let can_sign_in =
+        async || !admin.diagnosis().diagnose(&ADA, None, None).await.expect("a diagnosis").sign_in_methods.is_empty();
     assert!(!can_sign_in().await);
 
-    admin.send_test_email(&RecordingMailer::default(), &address(ADA), None).await.expect("accepted");
+    admin.email().send_test(&RecordingMailer::default(), &address(ADA), None).await.expect("accepted");
     assert!(can_sign_in().await);
     assert_eq!(rejected_count(&app).await, 1, "the invitation has still not arrived");
 
     let mailer = RecordingMailer { error: Some(rejection), ..Default::default() };
-    assert!(admin.send_test_email(&mailer, &address(ADA), None).await.is_err());
+    assert!(admin.email().send_test(&mailer, &address(ADA), None).await.is_err());
     assert!(!can_sign_in().await);
 }
 
@@ -205,7 +206,7 @@ async fn last_email_is_deleted_with_the_account() {
     let app = TestApp::open().await;
     let invitation = invite(&app, ADA).await;
     assert_eq!(record_count(&app, "last-email").await, 1);
-    app.portal.admin.delete_account(&ADA).await.expect("deleted");
+    app.portal.admin.accounts().delete(&ADA).await.expect("deleted");
     record(&app, &invitation, Ok(())).await;
     assert_eq!(record_count(&app, "last-email").await, 0);
 }
@@ -215,15 +216,15 @@ async fn accepted_test_email_is_in_the_recipients_language_and_is_recorded() {
     let app = TestApp::open().await;
     invite(&app, ADA).await;
     let admin = &app.portal.admin;
-    assert_eq!(admin.mail_status().await.expect("a status"), MailStatus::default());
+    assert_eq!(admin.email().status().await.expect("a status"), MailStatus::default());
     let mailer = RecordingMailer::default();
-    admin.send_test_email(&mailer, &address(ADA), None).await.expect("accepted");
+    admin.email().send_test(&mailer, &address(ADA), None).await.expect("accepted");
     assert!(mailer.emails.lock().expect("a lock")[0].html.expose().contains("lang=\"de\""));
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Sent));
     let tested_at = Some(app.now());
-    assert_eq!(admin.mail_status().await.expect("a status"), MailStatus { last_sent_at: tested_at, tested_at });
+    assert_eq!(admin.email().status().await.expect("a status"), MailStatus { last_sent_at: tested_at, tested_at });
     app.advance(Duration::from_hours(24));
-    assert_eq!(admin.mail_status().await.expect("a status"), MailStatus { last_sent_at: None, tested_at });
+    assert_eq!(admin.email().status().await.expect("a status"), MailStatus { last_sent_at: None, tested_at });
 }
 
 #[tokio::test]
@@ -232,10 +233,10 @@ async fn failed_test_email_returns_the_reply_and_is_not_shown_as_waiting() {
     app.account(ADA).await;
     let mailer =
         RecordingMailer { error: Some(|| DeliveryError::Transient("timed out".to_owned())), ..Default::default() };
-    let refused = app.portal.admin.send_test_email(&mailer, &address(ADA), None).await.refusal();
-    assert_eq!(refused, AdminRefusal::TestEmailFailed { reply: "timed out".to_owned() });
+    let refused = app.portal.admin.email().send_test(&mailer, &address(ADA), None).await.refusal();
+    assert_eq!(refused, EmailRefusal::TestEmailFailed { reply: "timed out".to_owned() });
     assert_eq!(outcome(&app).await, (EmailKind::Test, EmailStatus::Expired));
-    assert_eq!(app.portal.admin.mail_status().await.expect("a status"), MailStatus::default());
+    assert_eq!(app.portal.admin.email().status().await.expect("a status"), MailStatus::default());
 }
 
 #[tokio::test]
@@ -243,13 +244,13 @@ async fn eleventh_test_email_in_ten_minutes_is_refused() {
     let app = TestApp::open().await;
     let mailer = RecordingMailer::default();
     let send = async |number: u32| {
-        app.portal.admin.send_test_email(&mailer, &address(&format!("{number}@example.org")), None).await
+        app.portal.admin.email().send_test(&mailer, &address(&format!("{number}@example.org")), None).await
     };
     for number in 0..10 {
         send(number).await.expect("accepted");
     }
     let until = app.now() + Duration::from_mins(10);
-    assert_eq!(send(10).await.refusal(), AdminRefusal::TooManyTestEmails { until });
+    assert_eq!(send(10).await.refusal(), EmailRefusal::TooManyTestEmails { until });
     assert_eq!(mailer.emails.lock().expect("a lock").len(), 10);
     app.clock.set(until);
     send(10).await.expect("accepted");

@@ -2,7 +2,7 @@
 
 use std::net::IpAddr;
 
-use postern_app::admin::{self, AccountQuery, InvitationReport};
+use postern_app::admin::{AccountQuery, AdminError, InvitationRefusal, InvitationReport};
 use postern_app::backend::Settings;
 use postern_app::ui::decode_text;
 use postern_core::model::{Language, Refusal};
@@ -16,8 +16,8 @@ async fn closed_portal() -> TestApp {
     TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await
 }
 
-async fn import(app: &TestApp, csv: &str) -> admin::Result<InvitationReport> {
-    app.portal.admin.import_invitations(csv, &["staff".parse().expect("a group")], Language::English).await
+async fn import(app: &TestApp, csv: &str) -> Result<InvitationReport, AdminError<InvitationRefusal>> {
+    app.portal.admin.invitations().import(csv, &["staff".parse().expect("a group")], Language::English).await
 }
 
 fn staff(count: usize) -> String {
@@ -31,7 +31,7 @@ async fn find(app: &TestApp, search: &str, group: &str, status: &str) -> Vec<Str
     let mut names = Vec::new();
     let mut cursor = None;
     loop {
-        let page = app.portal.admin.accounts(&query, cursor).await.done();
+        let page = app.portal.admin.inspection().accounts(&query, cursor).await.done();
         names.extend(page.items.into_iter().map(|account| account.user_name));
         let Some(next) = page.next else { return names };
         cursor = Some(next);
@@ -43,20 +43,24 @@ async fn invitation_gives_the_account_its_names_and_groups() {
     let app = closed_portal().await;
     import(&app, &format!("address,name,username,groups\n{ADA},Ada Lovelace,countess,finance\n{BOB},,,")).await.done();
     email_account(&app).await;
-    let ada = app.portal.admin.account(&"countess").await.done();
+    let ada = app.portal.admin.inspection().account(&"countess").await.done();
     assert_eq!(ada.display_name.as_deref(), Some("Ada Lovelace"));
     assert_eq!(ada.groups.iter().map(ToString::to_string).collect::<Vec<_>>(), ["finance", "staff"]);
-    let open = app.portal.admin.invitations(None).await.done().items;
+    let open = app.portal.admin.invitations().list(None).await.done().items;
     assert_eq!(open.iter().map(|it| &it.address.address).collect::<Vec<_>>(), [BOB]);
 
     let bob = BOB.parse().expect("an address");
-    assert_eq!(app.portal.admin.resend_invitation(&bob).await.done().groups.len(), 1);
-    let report = app.portal.admin.import_invitations(BOB, &[], Language::English).await.done();
+    assert_eq!(app.portal.admin.invitations().resend(&bob).await.done().groups.len(), 1);
+    let report = app.portal.admin.invitations().import(BOB, &[], Language::English).await.done();
     assert!(report.describe(1).ends_with("\nGroups removed from earlier invitations: staff (1)"), "{report:?}");
-    assert_eq!(app.portal.admin.invitations(None).await.done().items[0].groups, [], "an import corrects the groups");
+    assert_eq!(
+        app.portal.admin.invitations().list(None).await.done().items[0].groups,
+        [],
+        "an import corrects the groups"
+    );
 
-    app.portal.admin.revoke_invitation(&bob).await.done();
-    assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
+    app.portal.admin.invitations().revoke(&bob).await.done();
+    assert_eq!(app.portal.admin.invitations().list(None).await.done().items, []);
     assert_eq!(app.visitor().await.try_sign_in(BOB).await.refusal(), Refusal::InvitationExpired);
 }
 
@@ -68,7 +72,7 @@ async fn file_with_bad_rows_names_them_and_invites_nobody() {
     assert!(details[0].starts_with("Line 3") && details[0].contains("address"), "{details:?}");
     assert!(details[1].starts_with("Line 4") && details[1].contains("username"), "{details:?}");
     assert!(app.emails().await.is_empty());
-    assert_eq!(app.portal.admin.invitations(None).await.done().items, []);
+    assert_eq!(app.portal.admin.invitations().list(None).await.done().items, []);
 }
 
 #[tokio::test]
@@ -85,14 +89,14 @@ async fn preview_marks_external_addresses_only_if_domains_are_configured() {
     let file = "ada@example.org\nbob+work@example.org\neve@exmaple.org";
     for (domains, expected) in [(&["example.org"][..], [false, false, true]), (&[], [false; 3])] {
         let app = portal_with_domains(domains).await;
-        let preview = app.portal.admin.preview_import(file, &[], Language::English).await.done();
+        let preview = app.portal.admin.invitations().preview_import(file, &[], Language::English).await.done();
         assert_eq!(preview.people.iter().map(|person| person.is_external).collect::<Vec<_>>(), expected);
     }
 }
 
 /// Returns the address and the name of each open invitation.
 async fn invited(app: &TestApp) -> Vec<String> {
-    let invitations = app.portal.admin.invitations(None).await.done().items.into_iter();
+    let invitations = app.portal.admin.invitations().list(None).await.done().items.into_iter();
     invitations.map(|it| format!("{} {}", it.address.address, it.display_name.unwrap_or_default())).collect()
 }
 
@@ -199,8 +203,8 @@ async fn accounts_are_found_by_name_status_and_former_address() {
     let (ada, _) = with_totp(&app).await;
     app.visitor().await.sign_in(BOB).await;
     ada.change_address("private@example.net").await;
-    app.portal.admin.set_display_name(&BOB, "Robert Tables").await.done();
-    let view = app.portal.admin.account(&ADA).await.done();
+    app.portal.admin.accounts().set_display_name(&BOB, "Robert Tables").await.done();
+    let view = app.portal.admin.inspection().account(&ADA).await.done();
     assert_eq!((&*view.user_name, &view.former_addresses[..]), ("ada.byron", &[ADA.to_owned()][..]));
     for search in [ADA, "private@example.net", "ada.byron", "priv", &view.id] {
         assert_eq!(find(&app, search, "", "").await, ["ada.byron"], "{search}");

@@ -1,6 +1,6 @@
 //! Disabling accounts, and what owners may change themselves.
 
-use postern_app::admin::{AdminRefusal, Reason};
+use postern_app::admin::{Reason, RequestRefusal};
 use postern_app::backend::Settings;
 use postern_core::model::{Network, Refusal};
 
@@ -17,17 +17,17 @@ async fn disabling_ends_all_access_on_every_instance_and_enabling_revives_none()
     let password = ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
     assert!(ada.via(&other).has_valid_session().await && send(&other, WIKI, &password).await.is_ok());
 
-    admin.disable(&ADA).await.done();
+    admin.accounts().disable(&ADA).await.done();
     assert!(!ada.via(&other).has_valid_session().await && send(&other, WIKI, &password).await.is_err());
     let browser = other.visitor().await;
     let assertion = browser.passkey_assertion(&mut key, |_| {}).await;
     assert_eq!(browser.submit_passkey(&assertion).await.refusal(), Refusal::AccountDisabled);
     app.advance(MINUTE);
     assert_eq!(other.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AccountDisabled);
-    assert_eq!(admin.diagnose(&ADA, None, None).await.done().reasons, [Reason::Disabled]);
-    assert_eq!(admin.issue_recovery_link(&ADA).await.refusal(), Refusal::AccountDisabled.into());
+    assert_eq!(admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons, [Reason::Disabled]);
+    assert_eq!(admin.accounts().issue_recovery_link(&ADA).await.refusal(), Refusal::AccountDisabled.into());
 
-    admin.enable(&ADA).await.done();
+    admin.accounts().enable(&ADA).await.done();
     assert!(!ada.has_valid_session().await && send(&other, WIKI, &password).await.is_err());
     assert!(other.visitor().await.sign_in_with_passkey(&mut key).await.has_valid_session().await);
 }
@@ -43,8 +43,8 @@ async fn disabling_ends_a_pending_sign_in_and_the_trust_in_browsers() {
     let trusted = pending.with_session(signed_in.done());
     app.advance(MINUTE);
     let pending = app.visitor().await.begin_sign_in(ADA).await;
-    app.portal.admin.disable(&ADA).await.done();
-    app.portal.admin.enable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
+    app.portal.admin.accounts().enable(&ADA).await.done();
     assert!(pending.submit_factor(&totp(&phone.code(app.now()))).await.is_err());
     app.advance(MINUTE);
     trusted.new_session().await.begin_sign_in(ADA).await;
@@ -57,14 +57,14 @@ async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
     let clients = &app.portal.clients;
     email_account(&app).await;
     let (key, secret) =
-        clients.create_for_operator(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
+        clients.create_for_operator(&ADA.parse().expect("an address"), admin.operator().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
     assert!(works().await);
-    admin.disable(&ADA).await.done();
+    admin.accounts().disable(&ADA).await.done();
     assert!(!works().await);
-    admin.enable(&ADA).await.done();
+    admin.accounts().enable(&ADA).await.done();
     assert!(works().await);
 }
 
@@ -72,9 +72,9 @@ async fn api_keys_of_a_disabled_account_are_suspended_until_it_is_enabled() {
 async fn disabled_account_never_expires_and_blocks_its_former_address() {
     let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24 * 30), ..Settings::default() }).await;
     email_account(&app).await.change_address(BOB).await;
-    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
     app.advance(HOUR * 24 * 500);
-    assert!(app.portal.admin.account(&ADA).await.done().disabled_at.is_some());
+    assert!(app.portal.admin.inspection().account(&ADA).await.done().disabled_at.is_some());
     for address in [ADA, BOB, "bob+again@example.net"] {
         assert!(app.visitor().await.try_sign_in(address).await.is_err(), "{address}");
     }
@@ -98,15 +98,18 @@ async fn former_address_finds_an_account_to_disable_it_but_never_to_grant_anythi
     let role_address = "cfo@example.org";
     let group = "finance".parse().expect("a group");
     app.visitor().await.sign_in(role_address).await;
-    admin.set_address(&role_address, &ADA.parse().expect("an address")).await.done();
+    admin.accounts().set_address(&role_address, &ADA.parse().expect("an address")).await.done();
 
-    assert_eq!(admin.add_to_group(&role_address, &group).await.refusal(), AdminRefusal::FormerAddress);
-    assert_eq!(admin.issue_recovery_link(&role_address).await.refusal(), AdminRefusal::FormerAddress);
-    assert_eq!(admin.account(&role_address).await.done().address.address, ADA);
-    admin.disable(&role_address).await.done();
-    assert_eq!(admin.enable(&role_address).await.refusal(), AdminRefusal::FormerAddress);
+    assert_eq!(admin.groups().add_member(&role_address, &group).await.refusal(), RequestRefusal::FormerAddress.into());
+    assert_eq!(
+        admin.accounts().issue_recovery_link(&role_address).await.refusal(),
+        RequestRefusal::FormerAddress.into()
+    );
+    assert_eq!(admin.inspection().account(&role_address).await.done().address.address, ADA);
+    admin.accounts().disable(&role_address).await.done();
+    assert_eq!(admin.accounts().enable(&role_address).await.refusal(), RequestRefusal::FormerAddress.into());
 
     app.visitor().await.sign_in(role_address).await;
-    admin.add_to_group(&role_address, &group).await.done();
-    assert_eq!(admin.account(&ADA).await.done().groups, [], "the successor got the group");
+    admin.groups().add_member(&role_address, &group).await.done();
+    assert_eq!(admin.inspection().account(&ADA).await.done().groups, [], "the successor got the group");
 }

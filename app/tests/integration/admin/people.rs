@@ -1,7 +1,7 @@
 //! The list of people: complete, searchable, sorted and counted.
 
 use futures::TryStreamExt as _;
-use postern_app::admin::{AccountPage, AccountQuery, AdminRefusal, ListedPerson};
+use postern_app::admin::{AccountPage, AccountQuery, ListedPerson, RequestRefusal};
 use postern_app::users::{Invitee, StatusFilter};
 use postern_core::model::Language;
 
@@ -10,7 +10,7 @@ use crate::harness::{ADA, ResultExt, TestApp};
 
 async fn invite(app: &TestApp, address: &str, name: &str) {
     let invitee = Invitee::new(address.parse().expect("an address"), Language::English);
-    app.portal.admin.invite(Invitee { display_name: Some(name.to_owned()), ..invitee }).await.done();
+    app.portal.admin.invitations().invite(Invitee { display_name: Some(name.to_owned()), ..invitee }).await.done();
 }
 
 /// Returns a portal with ten people more than a page holds.
@@ -27,7 +27,7 @@ fn search(text: &str) -> AccountQuery {
 }
 
 async fn first_page(app: &TestApp, query: &AccountQuery) -> AccountPage {
-    app.portal.admin.accounts(query, None).await.done()
+    app.portal.admin.inspection().accounts(query, None).await.done()
 }
 
 fn addresses(page: &AccountPage) -> Vec<&str> {
@@ -46,11 +46,11 @@ async fn search_finds_and_counts_every_match_on_every_instance() {
     invite(&app, BOB, "Bob Smith").await;
     let page = first_page(&other, &search("ANN")).await;
     assert_eq!((page.total, page.items.len()), (52, 50));
-    let rest = other.portal.admin.accounts(&search("ANN"), page.next).await.done();
+    let rest = other.portal.admin.inspection().accounts(&search("ANN"), page.next).await.done();
     assert_eq!((rest.total, rest.items.len(), rest.next), (52, 2, None));
     assert_eq!(addresses(&first_page(&other, &search("mith ob")).await), [BOB]);
 
-    app.portal.admin.delete_account(&BOB).await.done();
+    app.portal.admin.accounts().delete(&BOB).await.done();
     assert_eq!(first_page(&other, &search("smith")).await.total, 26);
 }
 
@@ -81,9 +81,12 @@ async fn deleting_the_accounts_of_one_page_does_not_make_the_next_skip_any() {
     let app = app_with_sixty_people().await;
     let page = first_page(&app, &AccountQuery::default()).await;
     for account in &page.items {
-        app.portal.admin.delete_account(&account.id).await.done();
+        app.portal.admin.accounts().delete(&account.id).await.done();
     }
-    assert_eq!(app.portal.admin.accounts(&AccountQuery::default(), page.next).await.done().items.len(), 10);
+    assert_eq!(
+        app.portal.admin.inspection().accounts(&AccountQuery::default(), page.next).await.done().items.len(),
+        10
+    );
 }
 
 #[tokio::test]
@@ -100,7 +103,8 @@ async fn listing_all_accounts_searches_the_list_once() {
     let app = app_with_sixty_people().await;
     first_page(&app, &search("p")).await;
     let before = app.store.calls();
-    let batches = app.portal.admin.all_accounts(&AccountQuery::default()).await.done();
+    let inspection = app.portal.admin.inspection();
+    let batches = inspection.all_accounts(&AccountQuery::default()).await.done();
     let sizes: Vec<usize> = batches.map_ok(|batch| batch.len()).try_collect().await.expect("a store");
     assert_eq!(sizes, [50, 10]);
     assert_eq!(app.store.calls() - before, 1 + 2 * 2, "the markers once, and accounts and last emails for each batch");
@@ -111,17 +115,17 @@ async fn unknown_order_and_forged_cursor_are_refused_by_name() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let query = AccountQuery { sort: Some("age".to_owned()), ..AccountQuery::default() };
-    assert_eq!(admin.accounts(&query, None).await.refusal(), AdminRefusal::Invalid("sort".to_owned()));
-    let forged = admin.accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
-    assert_eq!(forged.refusal(), AdminRefusal::Invalid("cursor".to_owned()));
+    assert_eq!(admin.inspection().accounts(&query, None).await.refusal(), RequestRefusal::Invalid("sort".to_owned()));
+    let forged = admin.inspection().accounts(&AccountQuery::default(), Some("AAAA".to_owned())).await;
+    assert_eq!(forged.refusal(), RequestRefusal::Invalid("cursor".to_owned()).into());
 }
 
 #[tokio::test]
 async fn search_with_too_many_words_is_refused() {
     let app = TestApp::open().await;
     assert_eq!(first_page(&app, &search(&"a ".repeat(6))).await.total, 0);
-    let refused = app.portal.admin.accounts(&search(&"a ".repeat(7)), None).await;
-    assert_eq!(refused.refusal(), AdminRefusal::Invalid("search".to_owned()));
+    let refused = app.portal.admin.inspection().accounts(&search(&"a ".repeat(7)), None).await;
+    assert_eq!(refused.refusal(), RequestRefusal::Invalid("search".to_owned()).into());
 }
 
 #[tokio::test]
@@ -131,7 +135,7 @@ async fn counts_of_statuses_follow_every_filter_but_the_status() {
     invite(&app, BOB, "Bob").await;
     invite(&app, "zoe@elsewhere.test", "Zoe").await;
     let query = AccountQuery { status: Some("invited".to_owned()), ..search("@example") };
-    let list = app.portal.admin.list_people(&query, None).await.done();
+    let list = app.portal.admin.people().list(&query, None).await.done();
     let counts = [StatusFilter::ACTIVE, StatusFilter::INVITED, StatusFilter::NotEnrolled].map(|it| list.counts.of(it));
     assert_eq!((list.total, list.counts.all, counts), (1, 2, [1, 1, 0]));
 
@@ -148,7 +152,7 @@ async fn sign_ins_of_one_day_are_listed_by_their_time() {
     app.advance(MINUTE);
     app.visitor().await.sign_in(BOB).await;
     let query = AccountQuery { sort: Some("last-sign-in".to_owned()), ..AccountQuery::default() };
-    let people = app.portal.admin.list_people(&query, None).await.done().people;
+    let people = app.portal.admin.people().list(&query, None).await.done().people;
     let address = |person: ListedPerson| person.account.address.address;
     assert_eq!(people.into_iter().map(address).collect::<Vec<_>>(), [BOB, ADA]);
 }

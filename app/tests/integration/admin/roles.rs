@@ -1,6 +1,8 @@
 //! When a role works, the last administrator, and admin tokens.
 
-use postern_app::admin::{AdminRefusal, AdminService, AuditQuery, Authorizer, NewAdminToken};
+use postern_app::admin::{
+    AccessRefusal, AccountRefusal, Administration, AuditQuery, Authorizer, NewAdminToken, RequestRefusal,
+};
 use postern_core::factor::security_key;
 use postern_core::model::{Network, Permission, Refusal, Role};
 use postern_testing::Authenticator;
@@ -11,9 +13,9 @@ use crate::harness::{ADA, ResultExt, TestApp, Visitor};
 
 impl Visitor {
     /// Returns the admin use cases with this session's permissions.
-    pub async fn as_operator(&self) -> Result<AdminService, AdminRefusal> {
+    pub async fn as_operator(&self) -> Result<Administration, AccessRefusal> {
         let state = self.app.portal.users.load_session_state(&self.context).await;
-        let state = state.map_err(|_| AdminRefusal::Shared(Refusal::NoSession))?;
+        let state = state.map_err(|_| Refusal::NoSession)?;
         Authorizer::new(&self.app.portal.admin).for_session(&self.context, &state)
     }
 }
@@ -23,12 +25,12 @@ pub async fn operator(app: &TestApp, address: &str, role: Role) -> (Visitor, Aut
     let browser = app.visitor().await.sign_in(address).await;
     let mut key = Authenticator::new(address.as_bytes()[0]);
     let fingerprint = browser.fingerprint(browser.register(&mut key).await).await;
-    app.portal.admin.grant_role(&address, role, Some(&fingerprint)).await.done();
+    app.portal.admin.accounts().grant_role(&address, role, Some(&fingerprint)).await.done();
     browser.step_up_with(&mut key).await;
     (browser, key)
 }
 
-fn step_up() -> AdminRefusal {
+fn step_up<R: From<Refusal>>() -> R {
     Refusal::StepUp { with: vec![security_key::KIND] }.into()
 }
 
@@ -38,13 +40,13 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let admin = &app.portal.admin;
     let (ada, mut key) = with_key(&app).await;
     let fingerprint = ada.fingerprint(ada.factor(&security_key::KIND).await.expect("a key")).await;
-    admin.approve_key(&ADA, &fingerprint).await.done();
-    assert_eq!(ada.as_operator().await.err(), Some(AdminRefusal::Forbidden));
+    admin.accounts().approve_key(&ADA, &fingerprint).await.done();
+    assert_eq!(ada.as_operator().await.err(), Some(RequestRefusal::Forbidden.into()));
     let ticket = app.issue_recovery_token(ADA).await;
-    admin.grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     assert!(app.visitor().await.redeem(&ticket).await.is_err(), "the help desk may have issued the link");
-    assert_eq!(ada.as_operator().await.err(), Some(AdminRefusal::KeyNotConfirmed));
-    admin.approve_key(&ADA, &fingerprint).await.done();
+    assert_eq!(ada.as_operator().await.err(), Some(AccessRefusal::KeyNotConfirmed));
+    admin.accounts().approve_key(&ADA, &fingerprint).await.done();
     ada.step_up_with(&mut key).await;
     assert!(ada.as_operator().await.is_ok());
 
@@ -55,10 +57,10 @@ async fn role_works_only_with_a_key_confirmed_when_or_after_it_was_granted() {
     let other = app.visitor().await.sign_in_with_passkey(&mut second).await;
     assert_eq!((other.level().await, other.as_operator().await.err()), (3, Some(step_up())));
 
-    admin.grant_role(&ADA, Role::Administrator, None).await.done();
+    admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
     assert_eq!(
         ada.as_operator().await.err(),
-        Some(AdminRefusal::KeyNotConfirmed),
+        Some(AccessRefusal::KeyNotConfirmed),
         "a promotion needs a new confirmation"
     );
 }
@@ -71,8 +73,8 @@ async fn confirming_an_old_key_for_a_role_does_not_let_a_link_suspend_it() {
     app.advance(HOUR * 24 * 8);
     let emails = app.notifications_sent_by(async {
         app.visitor().await.sign_in_with_passkey(&mut key).await;
-        app.portal.admin.grant_role(&ADA, Role::Administrator, Some(&fingerprint)).await.done();
-        app.portal.admin.approve_key(&ADA, &fingerprint).await.done();
+        app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, Some(&fingerprint)).await.done();
+        app.portal.admin.accounts().approve_key(&ADA, &fingerprint).await.done();
     });
     let links: Vec<_> = emails.await.iter().filter_map(link_token_in).collect();
     assert_eq!(links.len(), 1, "only the sign-in can be reported");
@@ -92,7 +94,7 @@ async fn changes_need_a_fresh_key_and_reading_does_not() {
     stale.account(&BOB).await.done();
     assert_eq!(stale.unblock(&BOB).await.refusal(), step_up());
     ada.step_up_with(&mut key).await;
-    ada.as_operator().await.expect("an operator").unblock(&BOB).await.done();
+    ada.as_operator().await.expect("an operator").accounts().unblock(&BOB).await.done();
 }
 
 #[tokio::test]
@@ -100,15 +102,16 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
     let app = TestApp::open().await;
     let admin = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
     for result in [
-        admin.revoke_role(&ADA).await,
-        admin.grant_role(&ADA, Role::Auditor, None).await,
-        admin.disable(&ADA).await,
-        admin.delete_account(&ADA).await,
+        admin.accounts().revoke_role(&ADA).await,
+        admin.accounts().grant_role(&ADA, Role::Auditor, None).await,
+        admin.accounts().disable(&ADA).await,
+        admin.accounts().delete(&ADA).await,
     ] {
-        assert_eq!(result.refusal(), AdminRefusal::LastAdministrator);
+        assert_eq!(result.refusal(), AccountRefusal::LastAdministrator);
     }
     operator(&app, BOB, Role::Administrator).await;
-    let (first, second) = tokio::join!(admin.revoke_role(&ADA), admin.disable(&BOB));
+    let accounts = admin.accounts();
+    let (first, second) = tokio::join!(accounts.revoke_role(&ADA), accounts.disable(&BOB));
     assert!(first.is_ok() != second.is_ok(), "{first:?}, {second:?}");
 }
 
@@ -116,7 +119,7 @@ async fn last_administrator_cannot_be_removed_even_by_two_at_once() {
 async fn command_line_can_disable_the_last_administrator() {
     let app = TestApp::open().await;
     let (ada, _) = operator(&app, ADA, Role::Administrator).await;
-    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
     assert!(!ada.has_valid_session().await);
 }
 
@@ -129,31 +132,31 @@ async fn admin_token_is_limited_by_its_scopes_its_lifetime_and_the_current_role(
     let ada = operator(&app, ADA, Role::Administrator).await.0.as_operator().await.expect("an operator");
     let scopes = [Permission::ReadAccounts, Permission::ManageAccounts];
     let new = |days| NewAdminToken { name: "Personnel", scopes: &scopes, days };
-    let short = ada.create_token(new(1)).await.done();
-    let long = ada.create_token(new(30)).await.done();
+    let short = ada.api_tokens().create(new(1)).await.done();
+    let long = ada.api_tokens().create(new(30)).await.done();
     assert!(!app.store.contains_bytes(long.expose().as_bytes()));
     let permissions = async |token: &str| {
         let service = authorizer.for_token(token, Network::LOCAL).await.ok()?;
-        assert_eq!(service.create_token(new(1)).await.refusal(), AdminRefusal::Forbidden);
-        Some(Permission::ALL.into_iter().filter(|permission| service.has(*permission)).collect::<Vec<_>>())
+        assert_eq!(service.api_tokens().create(new(1)).await.refusal(), RequestRefusal::Forbidden.into());
+        Some(Permission::ALL.into_iter().filter(|permission| service.operator().has(*permission)).collect::<Vec<_>>())
     };
     assert_eq!(permissions(short.expose()).await, Some(scopes.to_vec()));
     app.advance(HOUR * 24);
     assert_eq!(permissions(short.expose()).await, None);
-    admin.grant_role(&ADA, Role::Auditor, None).await.done();
+    admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     assert_eq!(permissions(long.expose()).await, Some(vec![Permission::ReadAccounts]));
-    admin.disable(&ADA).await.done();
-    admin.enable(&ADA).await.done();
+    admin.accounts().disable(&ADA).await.done();
+    admin.accounts().enable(&ADA).await.done();
     assert_eq!(permissions(long.expose()).await, None);
 }
 
 /// Creates an admin token with all scopes.
 async fn create_token(browser: &Visitor) -> String {
     let new = NewAdminToken { name: "Personnel", scopes: &Permission::ALL, days: 30 };
-    browser.as_operator().await.expect("an operator").create_token(new).await.done().expose().clone()
+    browser.as_operator().await.expect("an operator").api_tokens().create(new).await.done().expose().clone()
 }
 
-async fn with_token(app: &TestApp, token: &str) -> Option<AdminService> {
+async fn with_token(app: &TestApp, token: &str) -> Option<Administration> {
     Authorizer::new(&app.portal.admin).for_token(token, Network::LOCAL).await.ok()
 }
 
@@ -165,12 +168,12 @@ async fn admin_token_is_announced_listed_and_named_in_its_events() {
     let token = create_token(&ada).await;
     let email = app.notifications().await.pop().expect("a notification");
     assert!(email.to.to_string() == ADA && email.text.expose().contains("Personnel"), "{email:?}");
-    let listed = app.portal.admin.account(&ADA).await.done().admin_tokens.pop().expect("a token");
+    let listed = app.portal.admin.inspection().account(&ADA).await.done().admin_tokens.pop().expect("a token");
 
     let service = with_token(&app, &token).await.expect("a valid token");
-    service.set_display_name(&BOB, "Bob").await.done();
+    service.accounts().set_display_name(&BOB, "Bob").await.done();
     let query = AuditQuery { action: Some("account.renamed".to_owned()), ..AuditQuery::default() };
-    let event = service.audit_events(&query, None).await.done().items.pop().expect("an event");
+    let event = service.audit().events(&query, None).await.done().items.pop().expect("an event");
     assert_eq!((event.actor_token.as_deref(), event.actor_token_id), (Some("Personnel"), Some(listed.id)));
 
     let effects = report_latest(&app).await;
@@ -187,7 +190,7 @@ async fn ending_sessions_revokes_admin_tokens() {
     assert!(with_token(&app, &token).await.is_none());
 
     let token = create_token(&ada).await;
-    app.portal.admin.end_all_sessions(&ADA).await.done();
+    app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
     assert!(with_token(&app, &token).await.is_none());
 }
 
@@ -199,11 +202,14 @@ async fn admin_token_cannot_make_a_role_work() {
     let fingerprint = bob.fingerprint(bob.register(&mut Authenticator::new(2)).await).await;
     let service = with_token(&app, &create_token(&ada).await).await.expect("a valid token");
 
-    assert_eq!(service.grant_role(&BOB, Role::Administrator, None).await.refusal(), AdminRefusal::NotWithToken);
-    assert_eq!(service.approve_key(&BOB, &fingerprint).await.refusal(), AdminRefusal::NotWithToken);
-    service.disable(&BOB).await.done();
-    assert_eq!(service.enable(&BOB).await.refusal(), AdminRefusal::NotWithToken);
-    service.revoke_role(&BOB).await.done();
-    service.enable(&BOB).await.done();
-    service.approve_key(&BOB, &fingerprint).await.done();
+    assert_eq!(
+        service.accounts().grant_role(&BOB, Role::Administrator, None).await.refusal(),
+        RequestRefusal::NotWithToken.into()
+    );
+    assert_eq!(service.accounts().approve_key(&BOB, &fingerprint).await.refusal(), RequestRefusal::NotWithToken.into());
+    service.accounts().disable(&BOB).await.done();
+    assert_eq!(service.accounts().enable(&BOB).await.refusal(), RequestRefusal::NotWithToken.into());
+    service.accounts().revoke_role(&BOB).await.done();
+    service.accounts().enable(&BOB).await.done();
+    service.accounts().approve_key(&BOB, &fingerprint).await.done();
 }

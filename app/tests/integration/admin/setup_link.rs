@@ -51,7 +51,7 @@ impl TestApp {
     }
 
     async fn account_count(&self) -> usize {
-        self.portal.admin.accounts(&AccountQuery::default(), None).await.done().total
+        self.portal.admin.inspection().accounts(&AccountQuery::default(), None).await.done().total
     }
 }
 
@@ -84,7 +84,7 @@ async fn link_creates_an_administrator_whose_role_works_at_once_on_a_closed_port
     let console = ada.as_operator().await.expect("a role that works");
     console.invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.done();
 
-    let account = app.portal.admin.account(&"ada@elsewhere.test").await.done();
+    let account = app.portal.admin.inspection().account(&"ada@elsewhere.test").await.done();
     assert_eq!(account.user_name, "ada");
     assert_eq!(account.display_name.as_deref(), Some("Ada Byron"));
     assert_eq!(account.role, Some(Role::Administrator));
@@ -102,7 +102,7 @@ async fn link_can_be_read_many_times_and_used_once() {
     app.visitor().await.set_up(&ticket, ADA, &mut Authenticator::new(1)).await.done();
     assert_eq!(app.try_issue_setup_link().await, None);
 
-    app.portal.admin.revoke_role(&ADA).await.done();
+    app.portal.admin.accounts().revoke_role(&ADA).await.done();
     assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
     assert!(app.try_issue_setup_link().await.is_some());
 }
@@ -153,11 +153,11 @@ async fn link_stays_void_after_an_administrator_has_come_and_gone() {
     let app = TestApp::open().await;
     email_account(&app).await;
     let ticket = app.issue_setup_link().await;
-    app.portal.admin.grant_role(&ADA, Role::Auditor, None).await.done();
+    app.portal.admin.accounts().grant_role(&ADA, Role::Auditor, None).await.done();
     app.portal.setup.read_link(&ticket).await.done();
 
-    app.portal.admin.grant_role(&ADA, Role::Administrator, None).await.done();
-    app.portal.admin.revoke_role(&ADA).await.done();
+    app.portal.admin.accounts().grant_role(&ADA, Role::Administrator, None).await.done();
+    app.portal.admin.accounts().revoke_role(&ADA).await.done();
     assert_eq!(app.portal.setup.read_link(&ticket).await.refusal(), Refusal::LinkExpired);
 }
 
@@ -229,9 +229,9 @@ async fn address_of_another_account_is_refused_while_it_is_used_or_reserved() {
     with_key(&app).await;
     assert_eq!(setup.check_details(&ticket, "Ada", &ADA.to_lowercase()).await.refusal(), Refusal::AddressTaken);
     assert_eq!(app.visitor().await.create_administrator(prepared).await.refusal(), Refusal::AddressTaken);
-    assert_eq!(app.portal.admin.account(&ADA).await.done().role, None);
+    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().role, None);
 
-    app.portal.admin.delete_account(&ADA).await.done();
+    app.portal.admin.accounts().delete(&ADA).await.done();
     assert_eq!(setup.check_details(&ticket, "Ada", ADA).await.refusal(), Refusal::AddressReserved);
 }
 
@@ -267,7 +267,7 @@ async fn mistyped_address_gives_a_stranger_nothing_and_can_be_corrected() {
 
     app.advance(MINUTE);
     ada.change_address(ADA).await;
-    assert_eq!(app.portal.admin.account(&ADA).await.done().role, Some(Role::Administrator));
+    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().role, Some(Role::Administrator));
     assert!(ada.as_operator().await.is_ok());
 }
 
@@ -276,7 +276,7 @@ async fn audit_log_names_who_issued_the_link_and_who_used_it() {
     let app = TestApp::open().await;
     let ticket = app.issue_setup_link().await;
     app.visitor().await.set_up(&ticket, "ada@example.org", &mut Authenticator::new(1)).await.done();
-    let events = app.portal.admin.audit_events(&AuditQuery::default(), None).await.done().items;
+    let events = app.portal.admin.audit().events(&AuditQuery::default(), None).await.done().items;
     assert!(!json!(events).to_string().contains(&ticket));
     let mut actors: Vec<_> = events.iter().map(|event| (event.action.as_str(), event.actor.as_deref())).collect();
     actors.sort_unstable();

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{AccountQuery, AccountSummary, AdminRefusal, Reason};
+use postern_app::admin::{AccountQuery, AccountSummary, Reason, RequestRefusal};
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
 use postern_app::users::Invitee;
@@ -16,12 +16,12 @@ const CLIENT_IP: &str = "192.0.2.7";
 const EVE: &str = "eve@example.net";
 
 pub async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
-    app.portal.admin.accounts(&AccountQuery::default(), None).await.expect("a list").items
+    app.portal.admin.inspection().accounts(&AccountQuery::default(), None).await.expect("a list").items
 }
 
 impl TestApp {
     pub async fn diagnose(&self, text: &str) -> Vec<Reason> {
-        self.portal.admin.diagnose(&address(text), None, None).await.done().reasons
+        self.portal.admin.diagnosis().diagnose(&address(text), None, None).await.done().reasons
     }
 }
 
@@ -66,7 +66,7 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     let app = TestApp::open().await;
     let phone = firefox(&app).await.sign_in(ADA).await.enrol_totp().await;
     app.advance(Duration::from_mins(5));
-    let view = app.portal.admin.account(&address(&ADA.to_uppercase())).await.expect("an account");
+    let view = app.portal.admin.inspection().account(&address(&ADA.to_uppercase())).await.expect("an account");
     assert_eq!(view.address.address, ADA);
     assert_eq!(view.factors.iter().map(|factor| factor.kind.as_str()).collect::<Vec<_>>(), ["totp"]);
     assert_eq!((view.sessions[0].browser.as_str(), view.sessions[0].network.as_str()), ("Firefox on Linux", CLIENT_IP));
@@ -74,9 +74,9 @@ async fn account_is_shown_with_factors_sessions_and_activity_but_no_secret() {
     let key = data_encoding::BASE32_NOPAD.encode(&phone.secret);
     assert!(!format!("{view:?}").contains(&key));
     app.advance(Duration::from_hours(1));
-    let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
+    let view = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert!(view.sessions.is_empty(), "expired sessions are hidden: {view:?}");
-    assert_eq!(app.portal.admin.account(&address(EVE)).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&address(EVE)).await.refusal(), RequestRefusal::NoAccount);
 }
 
 #[tokio::test]
@@ -97,7 +97,7 @@ async fn throttled_factor_is_diagnosed_and_can_be_unblocked() {
     assert_eq!(app.diagnose(ADA).await, [Reason::FactorWaits { factor: "totp".to_owned(), until }]);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Throttled { .. }));
     assert!(app.take_email().await.subject.expose().contains("Five failed attempts to sign in to your account"));
-    app.portal.admin.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { next: NextAttempt::Left(4), .. }));
     assert!(app.take_email().await.subject.expose().contains("An operator unlocked your account"));
@@ -117,7 +117,7 @@ async fn locked_factor_is_diagnosed_and_can_be_unblocked() {
     }
     assert_eq!(guess(&ada, &phone).await, Refusal::Blocked);
     assert_eq!(app.diagnose(ADA).await, [Reason::FactorBlocked { factor: "totp".to_owned() }]);
-    app.portal.admin.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     assert!(matches!(guess(&ada, &phone).await, Refusal::Wrong { .. }));
 }
@@ -135,7 +135,7 @@ async fn email_code_guessing_is_diagnosed_and_can_be_reset() {
         }
     }
     assert_eq!(app.diagnose(ADA).await, [Reason::LongerCodes]);
-    app.portal.admin.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, []);
     let ada = app.visitor().await;
     ada.request_sign_in(ADA).await.done();
@@ -149,6 +149,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
         app.diagnose(ADA).await;
         app.portal
             .admin
+            .diagnosis()
             .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")), None)
             .await
             .expect("a valid response");
@@ -158,6 +159,7 @@ async fn diagnosis_reports_email_rate_limit_without_consuming_quota() {
     let diagnosis = app
         .portal
         .admin
+        .diagnosis()
         .diagnose(&address(ADA), Some(CLIENT_IP.parse().expect("an address")), None)
         .await
         .expect("a valid response");
@@ -178,12 +180,12 @@ async fn factor_reset_requires_recovery_link_and_notifies_owner() {
     assert!(matches!(pending.try_sign_in(ADA).await, Ok(SignInOutcome::SecondFactorRequired(_))));
     app.take_emails().await;
     app.advance(Duration::from_secs(1));
-    app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().reset_factors(&address(ADA)).await.expect("done");
     let email = app.take_email().await;
     assert!(email.subject.expose().contains("An operator removed the second factors of your account"));
     assert!(email.text.expose().contains("an operator of the portal"));
     assert!(!ada.has_valid_session().await);
-    let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
+    let view = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());
     assert_eq!(view.activity[0].what, "Reset");
     assert_eq!(app.diagnose(ADA).await, [Reason::RecoveryLinkNeeded]);
@@ -195,26 +197,26 @@ async fn factor_reset_requires_recovery_link_and_notifies_owner() {
 async fn ending_all_sessions_keeps_factors() {
     let app = TestApp::open().await;
     let (ada, _) = enrolled(&app).await;
-    app.portal.admin.end_all_sessions(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().end_all_sessions(&address(ADA)).await.expect("done");
     assert!(!ada.has_valid_session().await);
     assert!(app.take_email().await.subject.expose().contains("Sessions of your account were ended"));
-    assert_eq!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
+    assert_eq!(app.portal.admin.inspection().account(&address(ADA)).await.expect("an account").factors.len(), 1);
 }
 
 #[tokio::test]
 async fn deleted_account_keeps_its_email_address_reserved() {
     let app = TestApp::open().await;
     let (ada, _) = enrolled(&app).await;
-    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().delete(&address(ADA)).await.expect("done");
     assert!(app.take_email().await.subject.expose().contains("Your account was deleted"));
     assert!(accounts(&app).await.is_empty());
     assert!(!ada.has_valid_session().await);
     assert_eq!(app.diagnose(ADA).await, [Reason::AddressReserved]);
-    app.portal.admin.release_address(&address(ADA)).await.expect("released");
+    app.portal.admin.accounts().release_address(&address(ADA)).await.expect("released");
     assert_eq!(app.diagnose(ADA).await, [Reason::NoAccount]);
     let again = app.account(ADA).await;
     assert!(again.has_valid_session().await);
-    assert!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.is_empty());
+    assert!(app.portal.admin.inspection().account(&address(ADA)).await.expect("an account").factors.is_empty());
 }
 
 #[tokio::test]
@@ -222,7 +224,7 @@ async fn deletion_by_operator_notifies_current_and_recent_email_addresses() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.change_address("new@example.net").await;
-    app.portal.admin.delete_account(&address("new@example.net")).await.expect("done");
+    app.portal.admin.accounts().delete(&address("new@example.net")).await.expect("done");
     let notifications = app.take_emails().await;
     let notifications =
         notifications.iter().filter(|email| email.subject.expose().contains("Your account was deleted"));
@@ -234,10 +236,10 @@ async fn changes_to_unknown_account_are_rejected() {
     let app = TestApp::open().await;
     let portal = &app.portal;
     let eve = address(EVE);
-    assert_eq!(portal.admin.unblock(&eve).await.refusal(), AdminRefusal::NoAccount);
-    assert_eq!(portal.admin.reset_factors(&eve).await.refusal(), AdminRefusal::NoAccount);
-    assert_eq!(portal.admin.end_all_sessions(&eve).await.refusal(), AdminRefusal::NoAccount);
-    assert_eq!(portal.admin.delete_account(&eve).await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(portal.admin.accounts().unblock(&eve).await.refusal(), RequestRefusal::NoAccount.into());
+    assert_eq!(portal.admin.accounts().reset_factors(&eve).await.refusal(), RequestRefusal::NoAccount.into());
+    assert_eq!(portal.admin.accounts().end_all_sessions(&eve).await.refusal(), RequestRefusal::NoAccount.into());
+    assert_eq!(portal.admin.accounts().delete(&eve).await.refusal(), RequestRefusal::NoAccount.into());
     assert!(app.take_emails().await.is_empty());
 }
 
@@ -247,7 +249,8 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed]);
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::SignUpClosed);
     app.take_emails().await;
-    let invited = app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
+    let invited =
+        app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     assert_eq!(invited.until, (app.now() + Duration::from_hours(7 * 24)).rfc3339());
     let email = app.take_email().await;
     assert_eq!(email.to, address(ADA));
@@ -255,14 +258,14 @@ async fn invitation_bypasses_closed_sign_up_once_and_expires_after_seven_days() 
     assert_eq!(app.diagnose(ADA).await, [Reason::Invited { until: invited.until }]);
     app.account(ADA).await;
     assert_eq!(
-        app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.refusal(),
+        app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.refusal(),
         Refusal::AddressTaken.into()
     );
     assert_eq!(app.visitor().await.try_sign_in(EVE).await.refusal(), Refusal::SignUpClosed);
-    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().delete(&address(ADA)).await.expect("done");
     assert_eq!(app.diagnose(ADA).await, [Reason::SignUpClosed], "an invitation is single-use");
 
-    app.portal.admin.invite(Invitee::new(address(EVE), Language::English)).await.expect("done");
+    app.portal.admin.invitations().invite(Invitee::new(address(EVE), Language::English)).await.expect("done");
     app.advance(Duration::from_hours(7 * 24));
     assert_eq!(app.diagnose(EVE).await, [Reason::InvitationExpired, Reason::EmailExpired], "no worker has sent it");
 }
@@ -280,7 +283,7 @@ async fn missing_required_second_factor_is_diagnosed() {
 async fn invitation_email_uses_requested_language() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     for (language, subject) in [(Language::German, "eingeladen"), (Language::English, "invited")] {
-        app.portal.admin.invite(Invitee::new(address(ADA), language)).await.expect("done");
+        app.portal.admin.invitations().invite(Invitee::new(address(ADA), language)).await.expect("done");
         let email = app.take_email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }
@@ -289,11 +292,11 @@ async fn invitation_email_uses_requested_language() {
 #[tokio::test]
 async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
-    app.portal.admin.invite(Invitee::new(address(ADA), Language::German)).await.expect("done");
+    app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::German)).await.expect("done");
     app.take_email().await;
     for (row, subject) in [("vpn,", "eingeladen"), ("vpn,en", "invited")] {
         let file = format!("address,groups,language\n{ADA},{row}\n");
-        app.portal.admin.import_invitations(&file, &[], Language::French).await.expect("done");
+        app.portal.admin.invitations().import(&file, &[], Language::French).await.expect("done");
         let email = app.take_email().await;
         assert!(email.subject.expose().contains(subject), "{}", email.subject.expose());
     }
@@ -302,7 +305,7 @@ async fn import_keeps_the_language_of_an_invited_person_unless_the_row_gives_one
 #[tokio::test]
 async fn invited_email_address_is_not_stored_in_plaintext() {
     let app = TestApp::open().await;
-    app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
+    app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     for part in ["Ada.Byron@", "ada.byron@", "xample.org"] {
         assert!(!app.store.contains_bytes(part.as_bytes()), "{part}");
     }

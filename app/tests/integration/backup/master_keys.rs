@@ -51,7 +51,7 @@ async fn old_master_key_is_not_needed_after_rotation_and_grace_period() {
     assert!(restart(&app, &[2]).await.is_err(), "sessions and emails are still sealed with the old key");
     app.advance(Duration::from_secs(1));
     let new = restart(&app, &[2]).await.expect("nothing needs the old key");
-    let account = new.portal.admin.account(&address(ADA)).await.expect("an account");
+    let account = new.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert_eq!((account.factors.len(), account.activity.is_empty()), (1, false));
 }
 
@@ -71,7 +71,12 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
 async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
-    app.portal.admin.invite(Invitee::new(address("bob@example.org"), Language::English)).await.expect("an invitation");
+    app.portal
+        .admin
+        .invitations()
+        .invite(Invitee::new(address("bob@example.org"), Language::English))
+        .await
+        .expect("an invitation");
     let invited = app.diagnose("bob@example.org").await;
     let app_with_both_keys = restart(&app, &[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
@@ -79,6 +84,6 @@ async fn rotation_without_grace_period_allows_immediate_removal_of_old_key() {
         app_with_both_keys.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
     let new = restart(&app, &[2]).await.expect("the old key is not needed");
-    assert_eq!(new.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
+    assert_eq!(new.portal.admin.inspection().account(&address(ADA)).await.expect("an account").factors.len(), 1);
     assert_eq!(new.diagnose("bob@example.org").await, invited);
 }

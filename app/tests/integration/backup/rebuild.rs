@@ -30,7 +30,7 @@ async fn restore_torn(app: &TestApp, earlier: Snapshot, person: UserId) -> TestA
 }
 
 async fn total(app: &TestApp) -> usize {
-    app.portal.admin.accounts(&AccountQuery::default(), None).await.done().total
+    app.portal.admin.inspection().accounts(&AccountQuery::default(), None).await.done().total
 }
 
 #[tokio::test]
@@ -53,17 +53,17 @@ async fn newer_of_two_accounts_with_one_address_keeps_it_and_the_other_is_disabl
     let first = email_account(&app).await;
     let earlier = back_up(&app.portal, app.now()).await;
     app.advance(MINUTE);
-    app.portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     let second = email_account(&app).await;
 
     let restored = restore_torn(&app, earlier, first.context.session.user).await;
     let admin = &restored.portal.admin;
     assert_eq!(restored.visitor().await.sign_in(ADA).await.context.session.user, second.context.session.user);
     let id = first.context.session.user;
-    assert_eq!(admin.account(&id).await.done().state, AccountState::Disabled);
-    assert_eq!(admin.enable(&id).await.refusal(), Refusal::AddressTaken.into());
-    admin.set_address(&id, &BOB.parse().expect("an address")).await.done();
-    admin.enable(&id).await.done();
+    assert_eq!(admin.inspection().account(&id).await.done().state, AccountState::Disabled);
+    assert_eq!(admin.accounts().enable(&id).await.refusal(), Refusal::AddressTaken.into());
+    admin.accounts().set_address(&id, &BOB.parse().expect("an address")).await.done();
+    admin.accounts().enable(&id).await.done();
 }
 
 #[tokio::test]
@@ -73,15 +73,15 @@ async fn newer_of_two_accounts_with_one_token_keeps_it() {
     let ada = email_account(&app).await;
     app.visitor().await.sign_in(BOB).await;
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
-    admin.import_tokens(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
-    admin.assign_token("TK1", Some(&ADA)).await.done();
+    admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
+    admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     let earlier = back_up(&app.portal, app.now()).await;
     app.advance(MINUTE);
-    admin.assign_token("TK1", Some(&BOB)).await.done();
+    admin.hardware_tokens().assign("TK1", Some(&BOB)).await.done();
 
     let restored = restore_torn(&app, earlier, ada.context.session.user).await;
-    assert!(restored.portal.admin.account(&ADA).await.done().unconfirmed_tokens.is_empty());
-    assert_eq!(restored.portal.admin.account(&BOB).await.done().unconfirmed_tokens, ["TK1"]);
+    assert!(restored.portal.admin.inspection().account(&ADA).await.done().unconfirmed_tokens.is_empty());
+    assert_eq!(restored.portal.admin.inspection().account(&BOB).await.done().unconfirmed_tokens, ["TK1"]);
 }
 
 #[tokio::test]
@@ -89,13 +89,13 @@ async fn invited_account_loses_a_user_name_that_an_active_account_has() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let address = "bob@example.com".parse().expect("an address");
-    admin.invite(Invitee::new(address, Language::English)).await.done();
-    let id: UserId = admin.account(&"bob").await.done().id.parse().expect("an id");
+    admin.invitations().invite(Invitee::new(address, Language::English)).await.done();
+    let id: UserId = admin.inspection().account(&"bob").await.done().id.parse().expect("an id");
     let earlier = back_up(&app.portal, app.now()).await;
-    admin.revoke_invitation(&"bob@example.com".parse().expect("an address")).await.done();
+    admin.invitations().revoke(&"bob@example.com".parse().expect("an address")).await.done();
     app.visitor().await.sign_in("bob@example.org").await;
 
     let restored = restore_torn(&app, earlier, id).await;
-    assert_eq!(restored.portal.admin.account(&"bob").await.done().address.address, "bob@example.org");
-    assert!(restored.portal.admin.account(&id).await.done().user_name.starts_with("user-"));
+    assert_eq!(restored.portal.admin.inspection().account(&"bob").await.done().address.address, "bob@example.org");
+    assert!(restored.portal.admin.inspection().account(&id).await.done().user_name.starts_with("user-"));
 }

@@ -58,13 +58,13 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
     let app = TestApp::open().await;
     let admins = "admins".parse().expect("a group");
     app.account(ADA).await.enrol_totp().await;
-    app.portal.admin.add_to_group(&address(ADA), &admins).await.expect("done");
+    app.portal.admin.groups().add_member(&address(ADA), &admins).await.expect("done");
     let bob = app.account(BOB).await;
     app.account(EVE).await;
     let backup = backup(&app).await;
-    app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
-    app.portal.admin.remove_from_group(&address(ADA), &admins).await.expect("done");
-    app.portal.admin.delete_account(&address(EVE)).await.expect("done");
+    app.portal.admin.accounts().reset_factors(&address(ADA)).await.expect("done");
+    app.portal.admin.groups().remove_member(&address(ADA), &admins).await.expect("done");
+    app.portal.admin.accounts().delete(&address(EVE)).await.expect("done");
     bob.enrol_totp().await;
     app.account("new@example.org").await.enrol_totp().await;
     (app, backup)
@@ -89,9 +89,9 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     ada.enrol_totp().await;
     let visitor = app.visitor().await;
     create_app_password(&app, &ada.context).await;
-    let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
+    let before = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
-    let account = restored.portal.admin.account(&address(ADA)).await.expect("an account");
+    let account = restored.portal.admin.inspection().account(&address(ADA)).await.expect("an account");
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
@@ -102,7 +102,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 #[tokio::test]
 async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
     let app = TestApp::open().await;
-    app.portal.admin.invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
+    app.portal.admin.invitations().invite(Invitee::new(address(ADA), Language::English)).await.expect("done");
     let email = app.take_email().await;
     let ticket = email.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     let before = backup(&app).await;
@@ -116,7 +116,7 @@ async fn restore_does_not_revive_the_link_in_an_accepted_invitation() {
 async fn restore_invalidates_recovery_links() {
     let app = TestApp::open().await;
     app.account(ADA).await.enrol_totp().await;
-    let link = app.portal.admin.issue_recovery_link(&address(ADA)).await.expect("a link");
+    let link = app.portal.admin.accounts().issue_recovery_link(&address(ADA)).await.expect("a link");
     let (_, ticket) = link.url.expose().split_once("ticket=").expect("a ticket");
     assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
@@ -130,17 +130,17 @@ async fn restore_rebuilds_missing_email_index_entry() {
     let mut backup = backup(&app).await;
     backup.values.retain(|value| value.key.name() != "account-of-address");
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
-    assert!(restored.portal.admin.account(&address(ADA)).await.is_ok());
+    assert!(restored.portal.admin.inspection().account(&address(ADA)).await.is_ok());
 }
 
 #[tokio::test]
 async fn restore_keeps_newer_account_records_and_notifies_owners() {
     let (app, backup) = Box::pin(changed_after_backup()).await;
     let expected = accounts(&app).await;
-    let activity = app.portal.admin.account(&address(ADA)).await.expect("an account").activity;
+    let activity = app.portal.admin.inspection().account(&address(ADA)).await.expect("an account").activity;
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
-    assert_eq!(restored.portal.admin.account(&address(ADA)).await.expect("an account").activity, activity);
+    assert_eq!(restored.portal.admin.inspection().account(&address(ADA)).await.expect("an account").activity, activity);
     assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
     let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
@@ -158,12 +158,12 @@ async fn email_about_a_restore_follows_changes_that_the_operator_repeats() {
     for name in [ADA, BOB, EVE, "left-earlier@example.org", "moved@example.org"] {
         app.account(name).await;
     }
-    app.portal.admin.disable(&address("left-earlier@example.org")).await.expect("done");
+    app.portal.admin.accounts().disable(&address("left-earlier@example.org")).await.expect("done");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
     let admin = &restored.portal.admin;
-    admin.disable(&address(BOB)).await.expect("done");
-    admin.delete_account(&address(EVE)).await.expect("done");
-    admin.set_address(&address("moved@example.org"), &address("new@example.org")).await.expect("done");
+    admin.accounts().disable(&address(BOB)).await.expect("done");
+    admin.accounts().delete(&address(EVE)).await.expect("done");
+    admin.accounts().set_address(&address("moved@example.org"), &address("new@example.org")).await.expect("done");
     let mut emails = restored.emails().await;
     emails.retain(|email| email.text.expose().contains("from a backup"));
     let mut recipients: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
@@ -214,12 +214,12 @@ async fn used_invitation_and_expired_account_are_not_restored() {
     let month = Duration::from_hours(30 * 24);
     let app = TestApp::with(Settings { unused_account_ttl: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
-    app.portal.admin.invite(Invitee::new(address(BOB), Language::English)).await.expect("an invitation");
+    app.portal.admin.invitations().invite(Invitee::new(address(BOB), Language::English)).await.expect("an invitation");
     let backup = backup(&app).await;
     ada.enrol_totp().await;
     app.account(BOB).await;
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
-    assert!(restored.portal.admin.invitations(None).await.expect("a page").items.is_empty());
+    assert!(restored.portal.admin.invitations().list(None).await.expect("a page").items.is_empty());
     for _ in 0..2 {
         app.portal.upkeep.delete_unused_accounts().await.expect("a store");
         app.advance(month);
@@ -278,7 +278,7 @@ async fn restore_drops_account_that_backup_marks_as_deleted() {
     let app = TestApp::open().await;
     let key = user_key(&app.account(ADA).await);
     let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
-    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
+    app.portal.admin.accounts().delete(&address(ADA)).await.expect("done");
     let backup = backup(&app).await;
     app.store.put(key, record.value, None, app.now()).await.expect("a store");
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
@@ -292,7 +292,7 @@ async fn restore_over_newer_format_store_preserves_only_deletions() {
     assert!(app.store.write(upgrade, app.now()).await.expect("a store").is_done());
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
-    assert!(restored.portal.admin.account(&address(EVE)).await.is_err());
+    assert!(restored.portal.admin.inspection().account(&address(EVE)).await.is_err());
 }
 
 #[tokio::test]

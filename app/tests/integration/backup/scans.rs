@@ -66,7 +66,7 @@ async fn completing_a_restore_rebuilds_and_notifies_without_writing_during_a_sca
     .await;
     restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
 
-    restored.portal.admin.account(&address(ADA)).await.expect("the address is indexed again");
+    restored.portal.admin.inspection().account(&address(ADA)).await.expect("the address is indexed again");
     let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 1);
 }

@@ -45,20 +45,20 @@ async fn reset(app: &TestApp) {
 
 async fn count_people(app: &TestApp, status: Option<&str>) -> usize {
     let query = AccountQuery { status: status.map(str::to_owned), ..AccountQuery::default() };
-    app.portal.admin.accounts(&query, None).await.done().total
+    app.portal.admin.inspection().accounts(&query, None).await.done().total
 }
 
 async fn group_names(app: &TestApp) -> Vec<String> {
-    app.portal.admin.groups().await.done().into_iter().map(|group| group.name).collect()
+    app.portal.admin.groups().list().await.done().into_iter().map(|group| group.name).collect()
 }
 
 async fn application_names(app: &TestApp) -> Vec<String> {
-    app.portal.admin.applications().await.done().into_iter().map(|application| application.name).collect()
+    app.portal.admin.applications().list().await.done().into_iter().map(|application| application.name).collect()
 }
 
 /// Returns the events that match, oldest first.
 async fn events(app: &TestApp, query: &AuditQuery) -> Vec<Value> {
-    let export = app.portal.admin.export_audit_log(query, ExportFormat::Jsonl).await.done();
+    let export = app.portal.admin.audit().export(query, ExportFormat::Jsonl).await.done();
     let lines: String = export.try_collect().await.expect("an export");
     lines.lines().map(|line| serde_json::from_str(line).expect("an event")).collect()
 }
@@ -69,7 +69,7 @@ async fn count_events(app: &TestApp, action: &str) -> usize {
 
 async fn assert_log_verifies(app: &TestApp) {
     app.portal.audit.chain_pending().await.expect("a store");
-    assert_eq!(app.portal.admin.verify_audit_log().await.done().problems, Vec::<String>::new());
+    assert_eq!(app.portal.admin.audit().verify().await.done().problems, Vec::<String>::new());
 }
 
 /// Asserts that the store has exactly one company, under its usual names.
@@ -77,7 +77,7 @@ async fn assert_one_company(app: &TestApp) {
     assert_eq!(count_people(app, None).await, PEOPLE);
     assert_eq!(group_names(app).await, ["engineering", "finance", "it", "sales", "staff", "support"]);
     assert_eq!(application_names(app).await.len(), 9);
-    assert_eq!(app.portal.admin.account(&ZOE).await.done().user_name, "zoe");
+    assert_eq!(app.portal.admin.inspection().account(&ZOE).await.done().user_name, "zoe");
     assert_eq!(count_events(app, "invitation.sent").await, PEOPLE);
     assert_log_verifies(app).await;
 }
@@ -85,8 +85,8 @@ async fn assert_one_company(app: &TestApp) {
 async fn invite(app: &TestApp, address: &str, groups: &[&str]) -> String {
     let groups = groups.iter().map(|name| name.parse().expect("a name")).collect();
     let invitee = Invitee { groups, ..Invitee::new(address.parse().expect("an address"), Language::English) };
-    app.portal.admin.invite(invitee).await.done();
-    app.portal.admin.account(&address).await.done().id
+    app.portal.admin.invitations().invite(invitee).await.done();
+    app.portal.admin.inspection().account(&address).await.done().id
 }
 
 async fn register(app: &TestApp, name: &str, who: &str) -> String {
@@ -96,7 +96,7 @@ async fn register(app: &TestApp, name: &str, who: &str) -> String {
         redirect_uris: Some(vec!["https://own.example.org/callback".to_owned()]),
         ..ApplicationFields::default()
     };
-    app.portal.admin.register_application(&fields).await.done().id
+    app.portal.admin.applications().register(&fields).await.done().id
 }
 
 async fn is_refused_as_real_portal(store: &Arc<MemoryStore>) -> bool {
@@ -114,10 +114,10 @@ async fn company_has_people_in_every_state_and_applications_of_every_level() {
     for (status, expected) in [("invited", 3), ("disabled", 1), ("not-enrolled", 3), ("has-role", 4), ("rejected", 0)] {
         assert_eq!(count_people(&app, Some(status)).await, expected, "{status}");
     }
-    let applications = app.portal.admin.applications().await.done();
+    let applications = app.portal.admin.applications().list().await.done();
     assert_eq!(applications.iter().map(|it| it.level).collect::<BTreeSet<_>>(), BTreeSet::from([1, 2, 3]));
     assert!(applications.iter().all(|it| it.last_request_at.is_some()), "{applications:?}");
-    assert!(!app.portal.admin.application("Banking").await.done().refusals.is_empty());
+    assert!(!app.portal.admin.applications().get("Banking").await.done().refusals.is_empty());
     assert!(app.emails().await.is_empty(), "no email is queued");
 }
 
@@ -195,11 +195,11 @@ async fn reset_undoes_changes_without_doubling_the_history() {
     let admin = &app.portal.admin;
     let sign_ins = count_events(&app, "session.signed_in").await;
     assert!(sign_ins > 150, "{sign_ins}");
-    admin.delete_account(&ZOE).await.done();
-    admin.set_address(&"bruno@alder-finch.example", &ADA.parse().expect("an address")).await.done();
-    admin.remove_application("Wiki").await.done();
+    admin.accounts().delete(&ZOE).await.done();
+    admin.accounts().set_address(&"bruno@alder-finch.example", &ADA.parse().expect("an address")).await.done();
+    admin.applications().remove("Wiki").await.done();
     let renamed = GroupFields { name: Some("money".to_owned()), description: None };
-    admin.change_group(&"finance".parse().expect("a name"), &renamed).await.done();
+    admin.groups().change(&"finance".parse().expect("a name"), &renamed).await.done();
 
     reset(&app).await;
     assert_one_company(&app).await;
@@ -225,11 +225,11 @@ async fn own_records_keep_their_names_and_survive_a_reset_with_the_sample_groups
     assert_eq!(group_names(&app).await, groups);
     assert_eq!(count_people(&app, None).await, PEOPLE + 2);
     for (id, group) in [(own_zoe, "finance"), (member, "sales")] {
-        assert_eq!(admin.account(&id).await.done().groups, [group.parse().expect("a name")]);
+        assert_eq!(admin.inspection().account(&id).await.done().groups, [group.parse().expect("a name")]);
     }
-    assert_eq!(admin.application("Wiki").await.done().application.id, own_wiki);
+    assert_eq!(admin.applications().get("Wiki").await.done().application.id, own_wiki);
     assert!(application_names(&app).await.contains(&"Wiki 2".to_owned()));
-    let who = admin.application(&own_forge).await.done().application.settings.who;
+    let who = admin.applications().get(&own_forge).await.done().application.settings.who;
     assert_eq!(who, Some(vec!["group:engineering".to_owned()]));
     let employee = app.portal.sample_company.employee().await.expect("an employee");
     assert_eq!(employee.address.to_string(), "zoe2@alder-finch.example");

@@ -1,6 +1,6 @@
 //! Entries with the address of an existing account, and who may decide about them.
 
-use postern_app::admin::{AdminRefusal, AdminService, Authorizer, DirectoryRequest, NewAdminToken};
+use postern_app::admin::{Administration, Authorizer, DirectoryRequest, NewAdminToken, RequestRefusal};
 use postern_app::directory::{ChangeKind, ConflictKind, Entry, Outcome, Report};
 use postern_core::model::{Network, Permission, Refusal, Role};
 
@@ -15,8 +15,8 @@ fn conflicts(report: &Report) -> Vec<(ConflictKind, &str)> {
     report.conflicts.iter().map(|conflict| (conflict.kind, conflict.person.entry.as_str())).collect()
 }
 
-async fn with_token(administrator: &AdminService, scopes: &[Permission]) -> AdminService {
-    let token = administrator.create_token(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
+async fn with_token(administrator: &Administration, scopes: &[Permission]) -> Administration {
+    let token = administrator.api_tokens().create(NewAdminToken { name: "Personnel", scopes, days: 1 }).await.done();
     Authorizer::new(administrator).for_token(token.expose(), Network::LOCAL).await.expect("a valid token")
 }
 
@@ -42,7 +42,7 @@ async fn entry_adopts_an_account_only_after_a_confirmation_and_leaves_it_its_nam
 async fn account_with_an_unverified_address_is_linked_only_singly() {
     let app = TestApp::open().await;
     app.visitor().await.sign_in(CAROL).await;
-    app.portal.admin.set_address(&CAROL, &ADA.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&CAROL, &ADA.parse().expect("an address")).await.done();
     follow_ada_and_bob(&app).await;
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::UnverifiedAddress, "ada")]);
     app.run_directory(link("ada", ADA)).await;
@@ -86,13 +86,13 @@ async fn recreated_entry_gets_no_new_account_and_can_be_linked_to_the_old_one_wi
 async fn reserved_address_gets_no_account_until_it_is_released() {
     let app = TestApp::open().await;
     with_totp(&app).await;
-    app.portal.admin.delete_account(&ADA).await.done();
+    app.portal.admin.accounts().delete(&ADA).await.done();
     follow_ada_and_bob(&app).await;
     let report = app.run_directory(link("ada", ADA)).await.report.expect("a report");
     assert_eq!(conflicts(&report), [(ConflictKind::AddressReserved, "ada")]);
     assert_eq!(count_accounts(&app).await, 1);
 
-    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().release_address(&ADA.parse().expect("an address")).await.done();
     assert_eq!(kinds(&app.sync_directory().await.changes), [(ChangeKind::Create, "ada")]);
 }
 
@@ -115,15 +115,15 @@ async fn account_with_a_role_is_linked_only_singly_and_by_a_person() {
     follow_ada_and_bob(&app).await;
     assert_eq!(conflicts(&app.confirm_directory().await), [(ConflictKind::HasRole, "ada")]);
     let without_roles = with_token(&administrator, &[Permission::ManageAccounts]).await;
-    assert_eq!(without_roles.run_directory(link("ada", ADA)).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(without_roles.directory().run(link("ada", ADA)).await.refusal(), RequestRefusal::Forbidden.into());
     let with_roles = with_token(&administrator, &Permission::ALL).await;
-    assert_eq!(with_roles.run_directory(link("ada", ADA)).await.refusal(), AdminRefusal::NotWithToken);
+    assert_eq!(with_roles.directory().run(link("ada", ADA)).await.refusal(), RequestRefusal::NotWithToken.into());
     assert_eq!(account(&app, ADA).await.groups, []);
 
-    administrator.run_directory(link("ada", ADA)).await.done();
+    administrator.directory().run(link("ada", ADA)).await.done();
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
     assert_eq!(account(&app, ADA).await.role, Some(Role::Auditor));
-    assert_eq!(without_roles.unlink_from_directory(&ADA).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(without_roles.directory().unlink(&ADA).await.refusal(), RequestRefusal::Forbidden.into());
 }
 
 #[tokio::test]
@@ -131,12 +131,12 @@ async fn help_desk_reads_the_status_but_neither_runs_nor_unlinks() {
     let app = TestApp::open().await;
     let help_desk = operator(&app, CAROL, Role::HelpDesk).await.0.as_operator().await.expect("an operator");
     follow_ada_and_bob(&app).await;
-    assert!(help_desk.directory_status().await.done().is_some());
+    assert!(help_desk.directory().status().await.done().is_some());
     for request in [DirectoryRequest::Test, DirectoryRequest::Sync, DirectoryRequest::ConfirmPrinted, link("bob", BOB)]
     {
-        assert_eq!(help_desk.run_directory(request).await.refusal(), AdminRefusal::Forbidden);
+        assert_eq!(help_desk.directory().run(request).await.refusal(), RequestRefusal::Forbidden.into());
     }
-    assert_eq!(help_desk.unlink_from_directory(&BOB).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(help_desk.directory().unlink(&BOB).await.refusal(), RequestRefusal::Forbidden.into());
 }
 
 #[tokio::test]
@@ -145,8 +145,8 @@ async fn administrator_who_loses_the_role_during_a_run_confirms_nothing() {
     let administrator = operator(&app, CAROL, Role::Administrator).await.0.as_operator().await.expect("an operator");
     connect(&app).add(FakeDirectory::entry("ada", ADA, &[]));
     let digest = app.sync_directory().await.digest.expect("a digest");
-    let run = administrator.begin_directory_run(DirectoryRequest::Confirm(digest)).await.done();
-    app.portal.admin.revoke_role(&CAROL).await.done();
+    let run = administrator.directory().begin_run(DirectoryRequest::Confirm(digest)).await.done();
+    app.portal.admin.accounts().revoke_role(&CAROL).await.done();
     assert_eq!(run.finish().await.expect("a store").run.outcome, Outcome::ChangedSincePreview);
     assert_eq!(count_accounts(&app).await, 1);
 }
@@ -191,11 +191,11 @@ async fn plan_that_was_confirmed_in_the_console_must_be_printed_again_when_it_re
     let directory = follow_ada_and_bob(&app).await;
     let entries = [directory.remove("ada"), directory.remove("bob")];
     let digest = app.sync_directory().await.digest.expect("a digest");
-    administrator.run_directory(DirectoryRequest::Confirm(digest)).await.done();
+    administrator.directory().run(DirectoryRequest::Confirm(digest)).await.done();
     for entry in entries {
         directory.add(entry);
     }
-    administrator.run_directory(DirectoryRequest::Sync).await.done();
+    administrator.directory().run(DirectoryRequest::Sync).await.done();
     directory.remove("ada");
     directory.remove("bob");
     assert_eq!(app.run_directory(DirectoryRequest::ConfirmPrinted).await.run.outcome, Outcome::ChangedSincePreview);

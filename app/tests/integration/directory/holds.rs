@@ -67,7 +67,7 @@ async fn command_line_confirms_only_a_plan_that_it_has_printed() {
     app.run_directory(DirectoryRequest::Preview).await;
     directory.remove("person6");
     app.advance(FakeDirectory::EVERY);
-    app.portal.admin.run_directory_if_due().await.expect("a store").expect("a run");
+    app.portal.admin.directory().run_if_due().await.expect("a store").expect("a run");
     let refused = app.run_directory(DirectoryRequest::ConfirmPrinted).await;
     assert_eq!((refused.run.outcome, count_disabled(&app).await), (Outcome::ChangedSincePreview, 0));
 
@@ -106,7 +106,7 @@ async fn run_is_a_first_run_again_once_all_accounts_are_unlinked() {
     let app = TestApp::open().await;
     let directory = follow_ada_and_bob(&app).await;
     for name in ["ada", "bob"] {
-        app.portal.admin.unlink_from_directory(&name).await.done();
+        app.portal.admin.directory().unlink(&name).await.done();
     }
     add_people(&directory, 1);
     let report = app.sync_directory().await;

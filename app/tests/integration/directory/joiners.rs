@@ -1,6 +1,6 @@
 //! Entries that get a new account.
 
-use postern_app::admin::{AdminRefusal, DirectoryRequest};
+use postern_app::admin::{DirectoryRequest, RequestRefusal};
 use postern_app::directory::{ChangeKind, DirectorySettings, Entry, EntryProblemKind, Health, Hold, Outcome};
 use postern_app::users::AccountState;
 use postern_core::model::Refusal;
@@ -14,17 +14,17 @@ async fn nothing_is_applied_or_emailed_until_the_first_run_is_confirmed() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     connect(&app).add(FakeDirectory::entry("ada", ADA, &["staff"]));
-    let scheduled = admin.run_directory_if_due().await.expect("a store").expect("a run");
+    let scheduled = admin.directory().run_if_due().await.expect("a store").expect("a run");
     assert_eq!(scheduled.run.outcome, Outcome::Held);
     let report = app.sync_directory().await;
     assert_eq!((report.hold, kinds(&report.waiting)), (Some(Hold::FirstRun), vec![(ChangeKind::Create, "ada")]));
     assert_eq!((count_accounts(&app).await, app.emails().await.len()), (0, 0));
-    assert_eq!(admin.groups().await.done(), []);
+    assert_eq!(admin.groups().list().await.done(), []);
     assert_eq!(status(&app).await.health, Health::NotConfirmed);
 
     app.run_directory(DirectoryRequest::Confirm(report.digest.expect("a digest"))).await;
     assert_eq!((count_accounts(&app).await, app.emails().await.len()), (1, 1));
-    assert_eq!(admin.groups().await.done().len(), 3, "empty groups are created too");
+    assert_eq!(admin.groups().list().await.done().len(), 3, "empty groups are created too");
     assert_eq!(status(&app).await.health, Health::Ok);
 }
 
@@ -67,7 +67,7 @@ async fn joiner_cannot_sign_in_until_an_invitation_is_sent_although_sign_up_is_o
     app.visitor().await.sign_in(BOB).await;
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::InvitationExpired);
 
-    app.portal.admin.resend_invitation(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.invitations().resend(&ADA.parse().expect("an address")).await.done();
     app.advance(MINUTE);
     app.visitor().await.sign_in(ADA).await;
     assert_eq!(groups_of(&app, "ada").await, ["staff"]);
@@ -94,7 +94,7 @@ async fn user_name_is_taken_once_and_never_given_to_another_entry() {
     app.sync_directory().await;
     assert_eq!(account(&app, ADA).await.user_name, "ada");
 
-    app.portal.admin.delete_account(&BOB).await.done();
+    app.portal.admin.accounts().delete(&BOB).await.done();
     for (id, name) in [("adams", "ada"), ("bobson", "bob")] {
         let address = format!("{id}@example.org");
         directory.add(Entry { user_name: Some(name.to_owned()), ..FakeDirectory::entry(id, &address, &[]) });
@@ -112,7 +112,7 @@ async fn bad_entry_is_reported_and_keeps_no_other_from_joining() {
     let report = app.sync_directory().await;
     assert_eq!(problems(&report), [(EntryProblemKind::NoAddress, "printer")]);
     assert_eq!(kinds(&report.changes), [(ChangeKind::Create, "zoe")]);
-    assert_eq!(app.portal.admin.account(&"printer").await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&"printer").await.refusal(), RequestRefusal::NoAccount);
 }
 
 #[tokio::test]
@@ -120,8 +120,8 @@ async fn revoking_the_invitation_keeps_the_user_name_and_the_groups_from_the_dir
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await;
-    admin.add_to_group(&ADA, &"board".parse().expect("a group")).await.done();
-    admin.revoke_invitation(&ADA.parse().expect("an address")).await.done();
+    admin.groups().add_member(&ADA, &"board".parse().expect("a group")).await.done();
+    admin.invitations().revoke(&ADA.parse().expect("an address")).await.done();
     assert_eq!(groups_of(&app, "ada").await, ["staff"]);
     app.sync_directory().await;
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::InvitationExpired);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::AccountRefusal;
 use postern_app::directory::{ChangeKind, EntryProblemKind};
 use postern_core::model::{Network, Refusal, Role};
 use postern_testing::MemoryStore;
@@ -66,14 +66,14 @@ async fn api_keys_are_suspended_while_either_mark_is_set() {
     email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     let (key, secret) =
-        clients.create_for_operator(&ADA.parse().expect("an address"), admin.actor()).await.expect("a key");
+        clients.create_for_operator(&ADA.parse().expect("an address"), admin.operator().actor()).await.expect("a key");
     let key = key.to_string();
     let secret = secret.to_text();
     let works = async || clients.authenticate(Network::LOCAL, &key, secret.expose()).await.is_ok();
     set_disabled(&app, &directory, "ada", true).await;
     assert!(!works().await);
-    admin.disable(&ADA).await.done();
-    admin.enable(&ADA).await.done();
+    admin.accounts().disable(&ADA).await.done();
+    admin.accounts().enable(&ADA).await.done();
     assert!(!works().await);
     set_disabled(&app, &directory, "ada", false).await;
     assert!(works().await);
@@ -106,7 +106,7 @@ async fn invitation_of_a_leaver_stays_void_after_their_return() {
 /// Disables Ada both as an operator and in the directory, and Bob only in the directory.
 async fn set_both_marks(app: &TestApp) -> FakeDirectory {
     let directory = follow_ada_and_bob(app).await;
-    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
     set_disabled(app, &directory, "ada", true).await;
     set_disabled(app, &directory, "bob", true).await;
     directory
@@ -117,8 +117,8 @@ async fn operator_does_not_lift_the_mark_of_the_directory() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let directory = set_both_marks(&app).await;
-    assert_eq!(admin.enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
-    admin.enable(&ADA).await.done();
+    assert_eq!(admin.accounts().enable(&BOB).await.refusal(), AccountRefusal::DisabledByDirectory);
+    admin.accounts().enable(&ADA).await.done();
     assert_eq!(count_disabled(&app).await, 2);
     set_disabled(&app, &directory, "ada", false).await;
     assert!(!is_disabled(&app, ADA).await);
@@ -130,7 +130,7 @@ async fn directory_does_not_lift_the_mark_of_an_operator() {
     let directory = set_both_marks(&app).await;
     set_disabled(&app, &directory, "ada", false).await;
     assert!(is_disabled(&app, ADA).await);
-    app.portal.admin.enable(&ADA).await.done();
+    app.portal.admin.accounts().enable(&ADA).await.done();
     assert!(!is_disabled(&app, ADA).await);
 }
 
@@ -142,7 +142,7 @@ async fn both_marks_survive_a_restore() {
     restore_over(&*store, &back_up(&original.portal, original.now()).await, original.now()).await.expect("a restore");
     let app = original.over(store).await;
     app.portal.maintenance.rebuild_if_needed().await.done();
-    assert_eq!(app.portal.admin.enable(&BOB).await.refusal(), AdminRefusal::DisabledByDirectory);
+    assert_eq!(app.portal.admin.accounts().enable(&BOB).await.refusal(), AccountRefusal::DisabledByDirectory);
 
     directory.connect(&app, FakeDirectory::settings(&GROUPS));
     set_disabled(&app, &directory, "ada", false).await;

@@ -1,6 +1,6 @@
 //! What the directory decides about an account that follows it, and what it does not.
 
-use postern_app::admin::{AdminRefusal, AuditQuery, GroupFields};
+use postern_app::admin::{AccountRefusal, AuditQuery, DirectoryRefusal, GroupFields, GroupRefusal};
 use postern_app::backend::Settings;
 use postern_core::model::{GroupName, Refusal};
 
@@ -23,7 +23,7 @@ async fn mover_changes_applications_and_keeps_the_session_and_the_groups_from_op
     register(&app, &[intranet, ledger]).await;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    app.portal.admin.add_to_group(&ADA, &group("research")).await.done();
+    app.portal.admin.groups().add_member(&ADA, &group("research")).await.done();
     let tokens = intranet.redeem(&app, &intranet.authorize(&ada).await.expect("a code")).await.expect("tokens");
     assert!(ledger.authorize(&ada).await.is_none());
 
@@ -58,7 +58,7 @@ async fn proposal_ends_when_an_administrator_sets_the_address() {
     let directory = follow_ada_and_bob(&app).await;
     directory.edit("ada", |entry| entry.addresses = vec![NEW_ADDRESS.to_owned()]);
     assert_eq!(app.sync_directory().await.proposals.len(), 1);
-    app.portal.admin.set_address(&ADA, &NEW_ADDRESS.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&ADA, &NEW_ADDRESS.parse().expect("an address")).await.done();
     assert_eq!(app.sync_directory().await.proposals, []);
 }
 
@@ -68,10 +68,10 @@ async fn name_is_read_only_while_the_entry_has_one() {
     let admin = &app.portal.admin;
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
-    admin.set_display_name(&ADA, "Ada").await.done();
+    admin.accounts().set_display_name(&ADA, "Ada").await.done();
     directory.edit("ada", |entry| entry.display_name = Some("Ada Lovelace".to_owned()));
     app.sync_directory().await;
-    assert_eq!(admin.set_display_name(&ADA, "Ada").await.refusal(), AdminRefusal::NameFromDirectory);
+    assert_eq!(admin.accounts().set_display_name(&ADA, "Ada").await.refusal(), AccountRefusal::NameFromDirectory);
     assert_eq!(app.portal.accounts.set_display_name(&ada.context, "Ada").await.refusal(), Refusal::OperatorOnly);
     assert_eq!(account(&app, ADA).await.display_name.as_deref(), Some("Ada Lovelace"));
 }
@@ -82,13 +82,13 @@ async fn operators_cannot_take_away_rename_or_delete_a_group_from_the_directory(
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await;
     let staff = group("staff");
-    assert_eq!(admin.remove_from_group(&ADA, &staff).await.refusal(), AdminRefusal::GroupFromDirectory(group("staff")));
+    assert_eq!(admin.groups().remove_member(&ADA, &staff).await.refusal(), GroupRefusal::FromDirectory(group("staff")));
     let renamed = GroupFields { name: Some("crew".to_owned()), description: None };
-    assert_eq!(admin.change_group(&staff, &renamed).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
-    assert_eq!(admin.delete_group(&staff).await.refusal(), AdminRefusal::GroupInFile(group("staff")));
+    assert_eq!(admin.groups().change(&staff, &renamed).await.refusal(), GroupRefusal::InFile(group("staff")));
+    assert_eq!(admin.groups().delete(&staff).await.refusal(), GroupRefusal::InFile(group("staff")));
 
-    admin.add_to_group(&ADA, &group("finance")).await.done();
-    admin.remove_from_group(&ADA, &group("finance")).await.done();
+    admin.groups().add_member(&ADA, &group("finance")).await.done();
+    admin.groups().remove_member(&ADA, &group("finance")).await.done();
 }
 
 #[tokio::test]
@@ -98,10 +98,10 @@ async fn account_can_be_deleted_only_by_an_operator_and_after_its_entry_has_gone
     let ada = email_account(&app).await;
     let directory = follow_ada_and_bob(&app).await;
     assert_eq!(app.portal.accounts.delete(&ada.context, ADA, false).await.refusal(), Refusal::OperatorOnly);
-    assert_eq!(admin.delete_account(&ADA).await.refusal(), AdminRefusal::StillInDirectory);
+    assert_eq!(admin.accounts().delete(&ADA).await.refusal(), AccountRefusal::StillInDirectory);
     directory.edit("ada", |entry| entry.is_disabled = true);
     app.sync_directory().await;
-    admin.delete_account(&ADA).await.done();
+    admin.accounts().delete(&ADA).await.done();
     app.confirm_directory().await;
     assert_eq!(count_accounts(&app).await, 1, "a disabled entry gets no new account");
 }
@@ -112,13 +112,13 @@ async fn unlinked_account_keeps_its_groups_and_stays_disabled_until_an_operator_
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await.remove("ada");
     app.sync_directory().await;
-    admin.unlink_from_directory(&ADA).await.done();
-    assert_eq!(admin.unlink_from_directory(&ADA).await.refusal(), AdminRefusal::NotLinked);
+    admin.directory().unlink(&ADA).await.done();
+    assert_eq!(admin.directory().unlink(&ADA).await.refusal(), DirectoryRefusal::NotLinked);
     assert!(is_disabled(&app, ADA).await);
     assert_eq!(groups_of(&app, ADA).await, ["staff"]);
 
-    admin.enable(&ADA).await.done();
-    admin.remove_from_group(&ADA, &group("staff")).await.done();
+    admin.accounts().enable(&ADA).await.done();
+    admin.groups().remove_member(&ADA, &group("staff")).await.done();
     assert_eq!(app.sync_directory().await.changes, []);
 }
 
@@ -133,14 +133,14 @@ async fn account_does_not_expire_when_it_is_unused() {
     follow_ada_and_bob(&app).await;
     app.advance(month * 2);
     upkeep.delete_unused_accounts().await.expect("a store");
-    assert!(app.portal.admin.account(&ADA).await.is_ok());
-    assert!(app.portal.admin.account(&"local@example.org").await.is_err());
+    assert!(app.portal.admin.inspection().account(&ADA).await.is_ok());
+    assert!(app.portal.admin.inspection().account(&"local@example.org").await.is_err());
 }
 
 /// Returns the actor's type and the action of each event about an account, sorted.
 async fn events_about(app: &TestApp, account: &str) -> Vec<String> {
     let query = AuditQuery { account: Some(account.to_owned()), ..AuditQuery::default() };
-    let events = app.portal.admin.audit_events(&query, None).await.done().items;
+    let events = app.portal.admin.audit().events(&query, None).await.done().items;
     let mut events: Vec<_> = events.iter().map(|event| format!("{} {}", event.actor_type, event.action)).collect();
     events.sort();
     events
@@ -173,6 +173,6 @@ async fn each_change_is_audited_once_with_the_directory_as_its_actor() {
     assert_eq!(events_about(&app, ADA).await, expected);
 
     let query = AuditQuery { action: Some("directory.confirmed".to_owned()), ..AuditQuery::default() };
-    let confirmations = app.portal.admin.audit_events(&query, None).await.done().items;
+    let confirmations = app.portal.admin.audit().events(&query, None).await.done().items;
     assert_eq!(confirmations.iter().map(|event| event.actor_type.as_str()).collect::<Vec<_>>(), ["command_line"]);
 }

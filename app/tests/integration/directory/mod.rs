@@ -54,7 +54,7 @@ fn link(entry: &str, address: &str) -> DirectoryRequest {
 }
 
 async fn account(app: &TestApp, name: &str) -> AccountView {
-    app.portal.admin.account(&name).await.done()
+    app.portal.admin.inspection().account(&name).await.done()
 }
 
 async fn groups_of(app: &TestApp, name: &str) -> Vec<String> {
@@ -66,16 +66,16 @@ async fn is_disabled(app: &TestApp, name: &str) -> bool {
 }
 
 async fn count_accounts(app: &TestApp) -> usize {
-    app.portal.admin.accounts(&AccountQuery::default(), None).await.done().total
+    app.portal.admin.inspection().accounts(&AccountQuery::default(), None).await.done().total
 }
 
 async fn count_disabled(app: &TestApp) -> usize {
     let query = AccountQuery { status: Some("disabled".to_owned()), ..AccountQuery::default() };
-    app.portal.admin.accounts(&query, None).await.done().total
+    app.portal.admin.inspection().accounts(&query, None).await.done().total
 }
 
 async fn status(app: &TestApp) -> DirectoryStatus {
-    app.portal.admin.directory_status().await.done().expect("a directory")
+    app.portal.admin.directory().status().await.done().expect("a directory")
 }
 
 /// Returns the kind of each change, with the stable id of its entry.

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use futures::FutureExt as _;
 use futures::future::LocalBoxFuture;
-use postern_app::admin::{AdminRefusal, DirectoryRequest, RunResult};
+use postern_app::admin::{DirectoryRefusal, DirectoryRequest, RunResult};
 use postern_app::directory::{EntryProblemKind, Outcome, Report};
 use postern_core::engine::InternalError;
 use postern_core::model::Role;
@@ -25,7 +25,7 @@ impl PausedRun {
     /// Begins a run that confirms whatever waits.
     async fn begin(app: &TestApp) -> Self {
         app.run_directory(DirectoryRequest::Preview).await;
-        let run = app.portal.admin.begin_directory_run(DirectoryRequest::ConfirmPrinted).await.done();
+        let run = app.portal.admin.directory().begin_run(DirectoryRequest::ConfirmPrinted).await.done();
         let mut progress = run.progress();
         let mut rest = run.finish().boxed_local();
         tokio::select! {
@@ -64,7 +64,7 @@ async fn run_keeps_out_those_of_every_instance_until_it_ends() {
     let (app, directory, run) = during_first_run().await;
     let other = app.second_instance().await;
     directory.connect(&other, FakeDirectory::settings(&GROUPS));
-    assert_eq!(other.portal.admin.run_directory(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
+    assert_eq!(other.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), DirectoryRefusal::Busy);
     let during = status(&other).await;
     assert!(during.running.is_some() && during.consecutive_failures == 0, "{during:?}");
     assert_eq!(during.runs.len(), 1, "only the preview has ended");
@@ -79,7 +79,7 @@ async fn run_that_has_crashed_is_completed_once_its_lease_has_expired() {
     assert_eq!(status(&app).await.hold, None, "it was confirmed");
     drop(run);
     app.advance_to_just_before(LEASE_DURATION);
-    assert_eq!(app.portal.admin.run_directory(DirectoryRequest::Sync).await.refusal(), AdminRefusal::DirectoryBusy);
+    assert_eq!(app.portal.admin.directory().run(DirectoryRequest::Sync).await.refusal(), DirectoryRefusal::Busy);
     app.advance(MILLISECOND);
     assert_next_run_completes(&app).await;
 }
@@ -132,7 +132,7 @@ async fn assert_prevents_adoption(change: impl AsyncFnOnce(&TestApp)) {
 #[tokio::test]
 async fn account_that_gets_a_role_meanwhile_is_not_adopted() {
     assert_prevents_adoption(async |app| {
-        app.portal.admin.grant_role(&SECOND_PERSON, Role::Auditor, None).await.done();
+        app.portal.admin.accounts().grant_role(&SECOND_PERSON, Role::Auditor, None).await.done();
     })
     .await;
 }
@@ -140,7 +140,7 @@ async fn account_that_gets_a_role_meanwhile_is_not_adopted() {
 #[tokio::test]
 async fn account_that_changes_its_address_meanwhile_is_not_adopted() {
     assert_prevents_adoption(async |app| {
-        app.portal.admin.set_address(&SECOND_PERSON, &BOB.parse().expect("an address")).await.done();
+        app.portal.admin.accounts().set_address(&SECOND_PERSON, &BOB.parse().expect("an address")).await.done();
         // This verifies the address, so that nothing else keeps the account from being adopted.
         app.visitor().await.sign_in(BOB).await;
     })
@@ -155,7 +155,7 @@ async fn account_that_is_unlinked_meanwhile_is_not_disabled() {
         directory.edit(id, |entry| entry.is_disabled = true);
     }
     let run = PausedRun::begin(&app).await;
-    app.portal.admin.unlink_from_directory(&BOB).await.done();
+    app.portal.admin.directory().unlink(&BOB).await.done();
     assert_eq!(problems(&run.finish().await), [(EntryProblemKind::NotApplied, "bob")]);
     assert!(!is_disabled(&app, BOB).await);
 }

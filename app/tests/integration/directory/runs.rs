@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use postern_app::admin::{AdminRefusal, DirectoryRequest};
+use postern_app::admin::{DirectoryRefusal, DirectoryRequest};
 use postern_app::directory::{Entry, Failure, Health, Outcome};
 use postern_core::port::Key;
 
@@ -13,15 +13,15 @@ use crate::harness::{ADA, FakeDirectory, ResultExt, TestApp, concurrently};
 
 /// Returns whether a scheduled run was due.
 async fn run_if_due(app: &TestApp) -> bool {
-    Box::pin(app.portal.admin.run_directory_if_due()).await.expect("a store").is_some()
+    Box::pin(app.portal.admin.directory().run_if_due()).await.expect("a store").is_some()
 }
 
 #[tokio::test]
 async fn portal_without_a_directory_has_no_runs() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    assert_eq!(admin.directory_status().await.done(), None);
-    assert_eq!(admin.run_directory(DirectoryRequest::Test).await.refusal(), AdminRefusal::NoDirectory);
+    assert_eq!(admin.directory().status().await.done(), None);
+    assert_eq!(admin.directory().run(DirectoryRequest::Test).await.refusal(), DirectoryRefusal::NotConfigured);
     assert!(!run_if_due(&app).await);
 }
 

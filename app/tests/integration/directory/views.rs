@@ -16,15 +16,15 @@ async fn add_bob_without_invitation(app: &TestApp) {
 }
 
 async fn reasons(app: &TestApp) -> Vec<Reason> {
-    app.portal.admin.diagnose(&BOB, None, None).await.done().reasons
+    app.portal.admin.diagnosis().diagnose(&BOB, None, None).await.done().reasons
 }
 
 /// Applies an action to Bob, and checks that the preview has predicted the result.
 async fn apply(app: &TestApp, action: BulkAction, group: Option<&GroupName>) -> Option<Skip> {
     let admin = &app.portal.admin;
     let bob: UserId = account(app, BOB).await.id.parse().expect("an id");
-    let preview = admin.preview_bulk_action(action, group, Selection::People(vec![bob])).await.done();
-    let (_, skip) = admin.apply_bulk_action(action, group, &[bob]).await.done().remove(0);
+    let preview = admin.people().preview_bulk_action(action, group, Selection::People(vec![bob])).await.done();
+    let (_, skip) = admin.people().apply_bulk_action(action, group, &[bob]).await.done().remove(0);
     assert_eq!(preview.entries[0].skip, skip);
     skip
 }
@@ -34,7 +34,7 @@ async fn unsent_invitation_is_not_reported_as_expired() {
     let app = TestApp::open().await;
     add_bob_without_invitation(&app).await;
     app.advance(HOUR);
-    let invitation = app.portal.admin.invitations(None).await.done().items.remove(0);
+    let invitation = app.portal.admin.invitations().list(None).await.done().items.remove(0);
     assert_eq!((invitation.sent, invitation.expired), (false, false));
     assert!(account(&app, BOB).await.has_unsent_invitation);
     assert_eq!(reasons(&app).await, [Reason::InvitationNotSent]);
@@ -57,10 +57,10 @@ async fn only_the_groups_from_the_directory_are_marked_and_skipped() {
     let admin = &app.portal.admin;
     follow_ada_and_bob(&app).await;
     let [local, staff]: [GroupName; 2] = ["local", "staff"].map(|name| name.parse().expect("a group"));
-    admin.add_to_group(&BOB, &local).await.done();
+    admin.groups().add_member(&BOB, &local).await.done();
 
     assert_eq!(account(&app, BOB).await.directory.expect("a link").groups, std::slice::from_ref(&staff));
-    let groups = admin.groups().await.done();
+    let groups = admin.groups().list().await.done();
     let dn_of = |name: &str| groups.iter().find(|group| group.name == name).expect("a group").directory_dn.as_deref();
     assert_eq!((dn_of("local"), dn_of("staff")), (None, Some("cn=staff,ou=groups,dc=example,dc=org")));
     assert_eq!(apply(&app, BulkAction::RemoveFromGroup, Some(&staff)).await, Some(Skip::GroupFromDirectory));

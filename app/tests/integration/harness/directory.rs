@@ -86,7 +86,7 @@ impl DirectoryReader for FakeDirectory {
 impl TestApp {
     /// Does a run on the command line.
     pub async fn run_directory(&self, request: DirectoryRequest) -> RunResult {
-        Box::pin(self.portal.admin.run_directory(request)).await.done()
+        Box::pin(self.portal.admin.directory().run(request)).await.done()
     }
 
     /// Does an ordinary run, which leaves what needs a confirmation.

@@ -53,7 +53,7 @@ pub async fn declare(app: &TestApp, gate: GateSettings, clients: &[Client]) {
     let key = Key::new(Key::identity_slot("oidc"), "oidc-keys");
     let generate = async || {
         let other = TestApp::open().await;
-        other.portal.admin.rotate_signing_keys(true).await.done();
+        other.portal.admin.applications().rotate_signing_keys(true).await.done();
         other.store.load(&key, other.now()).await.expect("a store").expect("signing keys").value
     };
     let keys = KEYS.get_or_init(generate).await.clone();
@@ -83,7 +83,7 @@ impl Client {
     pub async fn store(self, app: &TestApp, redirect_uri: &str) {
         let redirect_uris = Some(vec![redirect_uri.to_owned()]);
         let fields = ApplicationFields { public: Some(true), redirect_uris, ..self.fields() };
-        app.portal.admin.register_application(&fields).await.done();
+        app.portal.admin.applications().register(&fields).await.done();
     }
 
     pub fn registration(self, app: &TestApp) -> Arc<OpenIdApplication> {

@@ -22,7 +22,7 @@ fn ada_address() -> EmailAddress {
 impl TestApp {
     /// Issues a recovery link and returns its token.
     pub async fn issue_recovery_token(&self, address: &str) -> String {
-        let link = self.portal.admin.issue_recovery_link(&address).await.done();
+        let link = self.portal.admin.accounts().issue_recovery_link(&address).await.done();
         link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
     }
 }
@@ -161,7 +161,7 @@ async fn recovery_link_is_invalidated_by_reissue_expiry_or_email_change() {
     app.advance(HOUR * 24);
     assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::LinkExpired);
     let voided = app.issue_recovery_token(ADA).await;
-    app.portal.admin.set_address(&ada_address(), &BOB.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&ada_address(), &BOB.parse().expect("an address")).await.done();
     assert_eq!(app.portal.sign_in.read_recovery_link(&voided).await.refusal(), Refusal::LinkExpired);
 }
 
@@ -179,13 +179,16 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
 async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases_it() {
     let app = TestApp::with(Settings { unused_account_ttl: Some(HOUR * 24), ..Settings::default() }).await;
     with_totp(&app).await;
-    assert_eq!(app.portal.admin.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved.into());
+    assert_eq!(
+        app.portal.admin.accounts().release_address(&ada_address()).await.refusal(),
+        Refusal::AddressNotReserved.into()
+    );
     for _ in 0..2 {
         app.portal.upkeep.delete_unused_accounts().await.expect("a store");
         app.advance(HOUR * 24 * 400);
     }
     assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
-    app.portal.admin.release_address(&ada_address()).await.done();
+    app.portal.admin.accounts().release_address(&ada_address()).await.done();
     email_account(&app).await;
 }
 

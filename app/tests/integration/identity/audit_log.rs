@@ -29,7 +29,7 @@ async fn events(app: &TestApp, query: &AuditQuery) -> Vec<AuditRecord> {
     let mut all = Vec::new();
     let mut cursor = None;
     loop {
-        let page = app.portal.admin.audit_events(query, cursor).await.done();
+        let page = app.portal.admin.audit().events(query, cursor).await.done();
         all.extend(page.items);
         let Some(next) = page.next else { return all.into_iter().rev().collect() };
         cursor = Some(next);
@@ -41,13 +41,13 @@ async fn actions(app: &TestApp, query: &AuditQuery) -> Vec<String> {
 }
 
 async fn problems(app: &TestApp) -> Vec<String> {
-    app.portal.admin.verify_audit_log().await.done().problems
+    app.portal.admin.audit().verify().await.done().problems
 }
 
 /// Records `count` operator actions on Ada's account.
 async fn rename(app: &TestApp, count: usize) {
     for number in 0..count {
-        app.portal.admin.set_display_name(&ADA, &format!("Ada {number}")).await.done();
+        app.portal.admin.accounts().set_display_name(&ADA, &format!("Ada {number}")).await.done();
     }
     chain(app).await;
 }
@@ -142,13 +142,13 @@ async fn change_has_exactly_one_event_wherever_the_process_dies() {
         let app = TestApp::open().await;
         email_account(&app).await;
         app.store.fail_after(calls);
-        let changed = app.portal.admin.add_to_group(&ADA, &staff).await;
+        let changed = app.portal.admin.groups().add_member(&ADA, &staff).await;
         let has_survived = app.portal.audit.chain_pending().await.is_ok() && changed.is_ok();
         app.store.set_down(false);
 
         let successor = app.second_instance().await;
         chain(&successor).await;
-        let groups = successor.portal.admin.account(&ADA).await.done().groups;
+        let groups = successor.portal.admin.inspection().account(&ADA).await.done().groups;
         for name in ["group.created", "group.joined"] {
             assert_eq!(events(&successor, &action(name)).await.len(), groups.len(), "{name} after {calls} calls");
         }
@@ -194,14 +194,14 @@ async fn late_and_pending_events_are_read_once_and_in_order_while_they_are_chain
     }
     assert_eq!(ids(&app).await, expected);
     let query = action("session");
-    let export = app.portal.admin.export_audit_log(&query, ExportFormat::Jsonl).await.done();
+    let export = app.portal.admin.audit().export(&query, ExportFormat::Jsonl).await.done();
     let lines = export.try_collect::<String>().await.expect("an export");
     let exported = lines.lines().map(|line| serde_json::from_str::<AuditRecord>(line).expect("an event").id);
     assert_eq!(exported.collect::<Vec<_>>(), expected[..1_800]);
 
-    let first = app.portal.admin.audit_events(&query, None).await.done();
+    let first = app.portal.admin.audit().events(&query, None).await.done();
     chain(&app).await;
-    let second = app.portal.admin.audit_events(&query, first.next).await.done();
+    let second = app.portal.admin.audit().events(&query, first.next).await.done();
     let listed: Vec<String> = first.items.into_iter().chain(second.items).map(|event| event.id).rev().collect();
     assert!(listed.len() >= 50 && expected[..1_800].ends_with(&listed));
     assert_eq!(problems(&app).await, [""; 0]);
@@ -214,7 +214,7 @@ async fn first_page_takes_as_many_store_calls_in_a_large_log_and_an_idle_log_is_
         let app = TestApp::open().await;
         add(&app, Action::SignedIn, count).await;
         let before = app.store.calls();
-        assert_eq!(app.portal.admin.audit_events(&AuditQuery::default(), None).await.done().items.len(), 50);
+        assert_eq!(app.portal.admin.audit().events(&AuditQuery::default(), None).await.done().items.len(), 50);
         calls.push(app.store.calls() - before);
 
         let before = app.store.calls();
@@ -232,7 +232,7 @@ async fn verification_finds_every_changed_or_removed_record() {
     add(&app, Action::AccountDisabled, 3).await;
     let intact = app.store.snapshot();
     let now = app.now();
-    let verification = app.portal.admin.verify_audit_log().await.done();
+    let verification = app.portal.admin.audit().verify().await.done();
     assert_eq!((verification.events, verification.pending, verification.problems.len()), (203, 0, 0));
     for (key, mut value) in app.store.records().into_iter().filter(|(key, _)| key.name().starts_with("audit")) {
         *value.last_mut().expect("a value") ^= 1;
@@ -321,7 +321,7 @@ async fn backup_includes_chained_and_pending_events() {
     let app = TestApp::open().await;
     email_account(&app).await;
     rename(&app, 60).await;
-    app.portal.admin.set_display_name(&ADA, "Ada").await.done();
+    app.portal.admin.accounts().set_display_name(&ADA, "Ada").await.done();
     let restored = restored(&app, &back_up(&app.portal, app.now()).await).await;
     assert_eq!(ids(&restored).await, ids(&app).await);
     assert_eq!(problems(&restored).await, [""; 0]);
@@ -348,7 +348,7 @@ async fn restore_over_a_newer_store_brings_back_only_what_it_has_lost() {
             assert_eq!(keys(&app, "audit"), intact);
         }
         chain(&app).await;
-        let verification = app.portal.admin.verify_audit_log().await.done();
+        let verification = app.portal.admin.audit().verify().await.done();
         assert_eq!(verification.problems, [""; 0]);
         assert_eq!(verification.events, ids(&app).await.len() as u64, "no event is stored twice");
     }
@@ -360,10 +360,10 @@ async fn export_selects_a_period_and_defuses_spreadsheet_formulas() {
     email_account(&app).await;
     app.advance(HOUR * 24);
     let since = Some(app.now().rfc3339()[..10].to_owned());
-    app.portal.admin.set_address(&ADA, &"=cmd@example.org".parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&ADA, &"=cmd@example.org".parse().expect("an address")).await.done();
     let query = AuditQuery { since: since.clone(), until: since, ..about(ADA) };
     let export = async |format| {
-        let batches = app.portal.admin.export_audit_log(&query, format).await.done();
+        let batches = app.portal.admin.audit().export(&query, format).await.done();
         batches.try_collect::<String>().await.expect("an export")
     };
     let csv = export(ExportFormat::Csv).await;
@@ -379,7 +379,7 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
     let (ada, _) = crate::harness::accounts::with_totp(&app).await;
     let key = ada.register(&mut postern_testing::Authenticator::new(1)).await;
     app.portal.users.rename_factor(&ada.context, key, "a;=1+1;").await.done();
-    let batches = app.portal.admin.export_audit_log(&about(ADA), ExportFormat::Csv).await.done();
+    let batches = app.portal.admin.audit().export(&about(ADA), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.contains("a;'=1+1;") && !csv.contains(";="), "{csv}");
 }
@@ -387,7 +387,7 @@ async fn export_has_no_formula_where_the_separator_is_a_semicolon() {
 #[tokio::test]
 async fn csv_export_without_events_has_its_header() {
     let app = TestApp::open().await;
-    let batches = app.portal.admin.export_audit_log(&action("quorum"), ExportFormat::Csv).await.done();
+    let batches = app.portal.admin.audit().export(&action("quorum"), ExportFormat::Csv).await.done();
     let csv = batches.try_collect::<String>().await.expect("an export");
     assert!(csv.starts_with("id,time,action,") && csv.lines().count() == 1, "{csv}");
 }
@@ -398,7 +398,7 @@ async fn last_day_of_a_period_includes_its_last_millisecond() {
     let day = app.now().rfc3339()[..10].to_owned();
     app.advance(app.now().until(format!("{day}T23:59:59.999Z").parse().expect("a time")));
     for _ in 0..2 {
-        app.portal.audit.record(app.portal.admin.event(Action::CommandRun)).await.expect("a store");
+        app.portal.audit.record(app.portal.admin.operator().event(Action::CommandRun)).await.expect("a store");
         app.advance(MINUTE / 60_000);
     }
     assert_eq!(events(&app, &AuditQuery { until: Some(day), ..action("command") }).await.len(), 1);
@@ -408,7 +408,7 @@ async fn last_day_of_a_period_includes_its_last_millisecond() {
 async fn search_finds_earlier_events_by_the_current_name_of_a_person() {
     let app = TestApp::open().await;
     email_account(&app).await;
-    app.portal.admin.set_display_name(&ADA, "Countess Lovelace").await.done();
+    app.portal.admin.accounts().set_display_name(&ADA, "Countess Lovelace").await.done();
     let search = |text: &str| AuditQuery { search: Some(text.to_owned()), ..action("account.created,group") };
     assert_eq!(actions(&app, &search("ess LOVE")).await, ["account.created"]);
     assert!(actions(&app, &search("hopper")).await.is_empty());

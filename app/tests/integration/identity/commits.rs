@@ -78,19 +78,19 @@ fn assert_includes(changes: &Changes, kinds: &[&str]) {
 
 async fn import_token(app: &TestApp) {
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
-    app.portal.admin.import_tokens(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
+    app.portal.admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
 }
 
 /// An administrator with a security key, a hardware token, an API key and an invitation that she has sent.
 async fn busy_administrator(app: &TestApp) {
     let (ada, _) = operator(app, ADA, Role::Administrator).await;
     let invitee = Invitee::new(BOB.parse().expect("an address"), Language::English);
-    ada.as_operator().await.expect("a role").invite(invitee).await.done();
+    ada.as_operator().await.expect("a role").invitations().invite(invitee).await.done();
     import_token(app).await;
-    app.portal.admin.assign_token("TK1", Some(&ADA)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     app.portal
         .clients
-        .create_for_operator(&ADA.parse().expect("an address"), app.portal.admin.actor())
+        .create_for_operator(&ADA.parse().expect("an address"), app.portal.admin.operator().actor())
         .await
         .expect("an API key");
 }
@@ -114,8 +114,8 @@ async fn sign_up_is_atomic() {
 async fn invitation_is_atomic() {
     let set_up =
         async |app: &TestApp| operator(app, ADA, Role::Administrator).await.0.as_operator().await.expect("a role");
-    let invite = async |_: &TestApp, admin: &postern_app::admin::AdminService| {
-        admin.invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
+    let invite = async |_: &TestApp, admin: &postern_app::admin::Administration| {
+        admin.invitations().invite(Invitee::new(BOB.parse().expect("an address"), Language::English)).await.is_ok()
     };
     let changes = assert_atomic(set_up, invite).await;
     assert_includes(&changes, &["user", "account-of-address", "account-of-name", "person"]);
@@ -141,7 +141,7 @@ async fn address_change_is_atomic() {
 
 #[tokio::test]
 async fn disabling_is_atomic() {
-    let disable = async |app: &TestApp, (): &()| app.portal.admin.disable(&ADA).await.is_ok();
+    let disable = async |app: &TestApp, (): &()| app.portal.admin.accounts().disable(&ADA).await.is_ok();
     let changes = assert_atomic(busy_administrator, disable).await;
     assert_includes(&changes, &["user", "person", "administrators", "client"]);
     assert_eq!(changes.jobs, 1, "the follow-up for her invitation");
@@ -149,7 +149,7 @@ async fn disabling_is_atomic() {
 
 #[tokio::test]
 async fn deletion_is_atomic() {
-    let delete = async |app: &TestApp, (): &()| app.portal.admin.delete_account(&ADA).await.is_ok();
+    let delete = async |app: &TestApp, (): &()| app.portal.admin.accounts().delete(&ADA).await.is_ok();
     let changes = assert_atomic(busy_administrator, delete).await;
     assert_includes(&changes, &["user", "account-of-address", "account-of-credential", "hardware-token", "client"]);
 }
@@ -160,9 +160,10 @@ async fn token_assignment_is_atomic() {
         email_account(app).await;
         app.visitor().await.sign_in(BOB).await;
         import_token(app).await;
-        app.portal.admin.assign_token("TK1", Some(&ADA)).await.done();
+        app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     };
-    let assign = async |app: &TestApp, (): &()| app.portal.admin.assign_token("TK1", Some(&BOB)).await.is_ok();
+    let assign =
+        async |app: &TestApp, (): &()| app.portal.admin.hardware_tokens().assign("TK1", Some(&BOB)).await.is_ok();
     let changes = assert_atomic(set_up, assign).await;
     assert_includes(&changes, &["hardware-token"]);
     assert_eq!(changes.records.iter().filter(|kind| *kind == "user").count(), 2);
@@ -179,7 +180,7 @@ async fn session_that_repeats_an_action_is_refused_but_can_still_take_access_awa
     let refusal = accounts.set_display_name(&thief.context, "Eve").await.refusal();
     assert_eq!(refusal, Refusal::TooManyChanges { until: app.now() + HOUR });
     let query = AuditQuery { action: Some("account.renamed".to_owned()), ..AuditQuery::default() };
-    let events = app.portal.admin.audit_events(&query, None).await.done().items;
+    let events = app.portal.admin.audit().events(&query, None).await.done().items;
     assert!(events.len() == 50 && events.iter().all(|event| event.count == 1), "none is summarised");
 
     let ada = email_account(&app).await;

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use postern_app::admin::{self, AdminRefusal, TokenFilter, TokenImportReport};
+use postern_app::admin::{AdminError, HardwareTokenRefusal, TokenFilter, TokenImportReport};
 use postern_core::engine::Result;
 use postern_core::model::{FactorId, Refusal, Secret};
 
@@ -29,8 +29,12 @@ fn totp_code(app: &TestApp, steps: u32) -> String {
     oathtool(&["--totp", "--time-step-size=60s", &format!("--now=@{}", (app.now() + MINUTE * steps).unix_secs()), SEED])
 }
 
-async fn import(app: &TestApp, file: &str, password: &str) -> admin::Result<TokenImportReport> {
-    app.portal.admin.import_tokens(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
+async fn import(
+    app: &TestApp,
+    file: &str,
+    password: &str,
+) -> Result<TokenImportReport, AdminError<HardwareTokenRefusal>> {
+    app.portal.admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(password.to_owned())).await
 }
 
 async fn confirm(user: &Visitor, serial: &str, first: &str, second: &str) -> Result<FactorId> {
@@ -50,7 +54,7 @@ async fn plain_and_encrypted_key_files_give_a_working_token() {
         let ada = email_account(&app).await;
         let report = import(&app, file, &password).await.done();
         assert_eq!((report.imported, report.skipped.len()), (1, 1));
-        app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+        app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
         confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
         app.advance(MINUTE);
         app.visitor().await.sign_in_with(ADA, &hotp(&hotp_code(5))).await;
@@ -74,7 +78,7 @@ async fn wrong_password_or_damaged_file_imports_nothing() {
         let details = import(&app, file, password).await.refusal().details();
         assert!(details[0].contains(reason), "{details:?}");
     }
-    assert_eq!(app.portal.admin.hardware_tokens(None).await.done().items, []);
+    assert_eq!(app.portal.admin.hardware_tokens().list(None).await.done().items, []);
 }
 
 #[tokio::test]
@@ -94,7 +98,7 @@ async fn files_of_privacyidea_and_yubico_give_a_working_token() {
         let app = TestApp::open().await;
         let ada = email_account(&app).await;
         assert_eq!(import(&app, file, "").await.done().imported, 1);
-        app.portal.admin.assign_token(serial, Some(&ADA)).await.done();
+        app.portal.admin.hardware_tokens().assign(serial, Some(&ADA)).await.done();
         confirm(&ada, serial, first, second).await.done();
     }
 }
@@ -107,9 +111,9 @@ async fn import_with_other_settings_corrects_an_unused_token_and_is_refused_for_
     let right = format!("TK1,{SEED},hotp");
     import(&app, &wrong, "").await.done();
     assert_eq!(import(&app, &right, "").await.done().imported, 1);
-    app.portal.admin.assign_token("TK1", Some(&ADA)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     confirm(&ada, "TK1", "755224", "287082").await.done();
-    app.portal.admin.assign_token("TK1", None).await.done();
+    app.portal.admin.hardware_tokens().assign("TK1", None).await.done();
     let details = import(&app, &wrong, "").await.refusal().details();
     assert!(details[0].contains("another type"), "{details:?}");
 }
@@ -120,8 +124,11 @@ async fn only_the_assigned_user_confirms_and_needs_consecutive_codes() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
-    assert_eq!(app.portal.admin.assign_token("TK9", Some(&ADA)).await.refusal(), AdminRefusal::NoHardwareToken);
-    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    assert_eq!(
+        app.portal.admin.hardware_tokens().assign("TK9", Some(&ADA)).await.refusal(),
+        HardwareTokenRefusal::NotFound
+    );
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     assert_eq!(confirm(&bob, "TK0002", &hotp_code(3), &hotp_code(4)).await.refusal(), Refusal::NotEnrolled);
     for (first, second) in [(3, 5), (1, 2)] {
         let refusal = confirm(&ada, "TK0002", &hotp_code(first), &hotp_code(second)).await.refusal();
@@ -136,19 +143,19 @@ async fn used_codes_stay_used_after_an_import_a_reassignment_and_a_deletion() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
-    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
     app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
     assert_eq!(import(&app, PLAIN, "").await.done().already_known, 1);
-    app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
-    assert_eq!(app.portal.admin.account(&ADA).await.done().factors, []);
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
+    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().factors, []);
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
 
-    app.portal.admin.delete_account(&BOB).await.done();
+    app.portal.admin.accounts().delete(&BOB).await.done();
     app.advance(MINUTE);
     let grace = app.visitor().await.sign_in("grace@example.org").await;
-    app.portal.admin.assign_token("TK0002", Some(&"grace")).await.done();
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&"grace")).await.done();
     assert!(matches!(confirm(&grace, "TK0002", &hotp_code(6), &hotp_code(7)).await.refusal(), Refusal::Wrong { .. }));
 }
 
@@ -158,11 +165,11 @@ async fn used_codes_stay_used_after_the_user_deletes_their_account() {
     let ada = email_account(&app).await;
     let bob = app.visitor().await.sign_in(BOB).await;
     import(&app, PLAIN, "").await.done();
-    app.portal.admin.assign_token("TK0002", Some(&ADA)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&ADA)).await.done();
     confirm(&ada, "TK0002", &hotp_code(3), &hotp_code(4)).await.done();
     app.portal.sign_in.step_up(&ada.context, &hotp(&hotp_code(5))).await.done();
     app.portal.accounts.delete(&ada.context, ADA, false).await.done();
-    app.portal.admin.assign_token("TK0002", Some(&BOB)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK0002", Some(&BOB)).await.done();
     assert!(matches!(confirm(&bob, "TK0002", &hotp_code(5), &hotp_code(6)).await.refusal(), Refusal::Wrong { .. }));
     confirm(&bob, "TK0002", &hotp_code(6), &hotp_code(7)).await.done();
 }
@@ -174,18 +181,18 @@ async fn deleted_token_can_be_imported_again_only_if_it_was_never_used() {
     let ada = email_account(&app).await;
     let file = format!("TK1,{SEED},hotp\nTK2,{FILE_SEED},hotp");
     import(&app, &file, "").await.done();
-    admin.assign_token("TK1", Some(&ADA)).await.done();
+    admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done();
     confirm(&ada, "TK1", "755224", "287082").await.done();
-    assert_eq!(admin.delete_hardware_token("TK1").await.refusal(), AdminRefusal::HardwareTokenAssigned);
-    admin.take_back_token("TK1", &ADA).await.done();
+    assert_eq!(admin.hardware_tokens().delete("TK1").await.refusal(), HardwareTokenRefusal::Assigned);
+    admin.hardware_tokens().take_back("TK1", &ADA).await.done();
     for serial in ["TK1", "TK2"] {
-        admin.delete_hardware_token(serial).await.done();
+        admin.hardware_tokens().delete(serial).await.done();
     }
-    assert_eq!(admin.hardware_tokens(None).await.done().items, []);
+    assert_eq!(admin.hardware_tokens().list(None).await.done().items, []);
 
     let report = import(&app, &file, "").await.done();
     assert_eq!((report.imported, report.skipped.len()), (1, 1));
-    assert_eq!(admin.hardware_token("TK1").await.refusal(), AdminRefusal::NoHardwareToken);
+    assert_eq!(admin.hardware_tokens().get("TK1").await.refusal(), HardwareTokenRefusal::NotFound);
     assert_eq!(import(&app, &format!("TK3,{SEED},hotp"), "").await.done().imported, 0);
 }
 
@@ -196,14 +203,15 @@ async fn search_reads_past_pages_without_a_match_and_continues_where_it_stopped(
     email_account(&app).await;
     let rows: Vec<_> = (100..350).map(|number| format!("TK{number},{number:040},hotp")).collect();
     import(&app, &rows.join("\n"), "").await.done();
-    admin.assign_token("TK100", Some(&ADA)).await.done();
+    admin.hardware_tokens().assign("TK100", Some(&ADA)).await.done();
 
-    let found = admin.find_tokens(&TokenFilter { search: "k349".into(), is_assigned: None }, None).await.done();
+    let found =
+        admin.hardware_tokens().find(&TokenFilter { search: "k349".into(), is_assigned: None }, None).await.done();
     assert_eq!((found.items.len(), found.next), (1, None));
     let free = TokenFilter { is_assigned: Some(false), ..TokenFilter::default() };
-    let first = admin.find_tokens(&free, None).await.done();
+    let first = admin.hardware_tokens().find(&free, None).await.done();
     assert_eq!((first.items.len(), first.items[0].serial.as_str()), (100, "TK101"));
-    assert_eq!(admin.find_tokens(&free, first.next).await.done().items[0].serial, "TK201");
+    assert_eq!(admin.hardware_tokens().find(&free, first.next).await.done().items[0].serial, "TK201");
 }
 
 #[tokio::test]
@@ -211,7 +219,7 @@ async fn clock_drift_is_found_at_confirmation_and_then_tracked() {
     let app = TestApp::open().await;
     let ada = email_account(&app).await;
     import(&app, &format!("serial,seed,type,digits,period\nTK0001,{SEED},totp,6,60"), "").await.done();
-    app.portal.admin.assign_token("TK0001", Some(&ADA)).await.done();
+    app.portal.admin.hardware_tokens().assign("TK0001", Some(&ADA)).await.done();
     confirm(&ada, "TK0001", &totp_code(&app, 6), &totp_code(&app, 7)).await.done();
     let step_up = async |steps| app.portal.sign_in.step_up(&ada.context, &totp(&totp_code(&app, steps))).await;
     for steps in [7, 8, 9] {

@@ -62,7 +62,7 @@ async fn provider_of_passkey_with_chosen_name_is_shown_to_owner_and_operator() {
     let answer = security_key::RegistrationResponse::parse(&answer.to_string()).expect("a response");
     let register = Box::pin(keys.finish_registration(&ada.context, &answer, Some("Laptop")));
     assert_notifies(&ada, register, &["Laptop", "Passkey provider (not verified): Bitwarden"]).await;
-    let account = app.portal.admin.account(&ADA).await.expect("an account");
+    let account = app.portal.admin.inspection().account(&ADA).await.expect("an account");
     let key = account.factors.iter().find(|factor| factor.name == "Laptop").expect("the key");
     assert_eq!(key.provider.as_deref(), Some("Bitwarden"));
 }
@@ -282,8 +282,9 @@ async fn assigned_token_is_announced_with_a_link_to_the_security_page() {
     let admin = &app.portal.admin;
     email_account(&app).await;
     let file = "serial,seed,type\nTK1,3132333435363738393031323334353637383930,totp\n";
-    admin.import_tokens(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
-    let emails = app.notifications_sent_by(async { admin.assign_token("TK1", Some(&ADA)).await.done() }).await;
+    admin.hardware_tokens().import(Secret::new(file.to_owned()), Secret::new(String::new())).await.done();
+    let emails =
+        app.notifications_sent_by(async { admin.hardware_tokens().assign("TK1", Some(&ADA)).await.done() }).await;
     assert_eq!(emails.len(), 1, "{emails:?}");
     let link = format!("{ORIGIN}{}", Page::Security);
     assert!(emails[0].text.expose().lines().any(|line| line == link), "{}", emails[0].text.expose());
@@ -347,7 +348,7 @@ async fn notifications_use_account_language() {
             for _ in 0..5 {
                 app.portal.accounts.export(&ada.context).await.done();
             }
-            app.portal.admin.end_all_sessions(&ADA).await.done();
+            app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
             app.deliver_and_wait_for_digest().await;
         })
         .await;

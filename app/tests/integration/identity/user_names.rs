@@ -1,6 +1,6 @@
 //! Who gets a short user name, and who may choose one.
 
-use postern_app::admin::{AdminRefusal, AdminService};
+use postern_app::admin::{Administration, InvitationRefusal, RequestRefusal};
 use postern_app::backend::Settings;
 use postern_app::users::Invitee;
 use postern_core::model::{Language, Role};
@@ -24,7 +24,7 @@ pub async fn portal_with_domains(domains: &[&str]) -> TestApp {
 /// Signs up and returns the user name.
 async fn sign_up(app: &TestApp, address: &str) -> String {
     app.visitor().await.sign_in(address).await;
-    app.portal.admin.account(&address).await.done().user_name
+    app.portal.admin.inspection().account(&address).await.done().user_name
 }
 
 fn is_random(name: &str) -> bool {
@@ -35,7 +35,7 @@ fn invitee(address: &str) -> Invitee {
     Invitee::new(address.parse().expect("an address"), Language::English)
 }
 
-async fn help_desk(app: &TestApp) -> AdminService {
+async fn help_desk(app: &TestApp) -> Administration {
     operator(app, ADA, Role::HelpDesk).await.0.as_operator().await.expect("an operator")
 }
 
@@ -58,12 +58,12 @@ async fn help_desk_cannot_choose_a_user_name() {
     let app = portal_with_domains(&["example.net"]).await;
     let help_desk = help_desk(&app).await;
     let named = Invitee { user_name: "admin".parse().ok(), ..invitee(GRACE) };
-    assert_eq!(help_desk.invite(named).await.refusal(), AdminRefusal::Forbidden);
+    assert_eq!(help_desk.invitations().invite(named).await.refusal(), RequestRefusal::Forbidden.into());
 
-    let invitation = help_desk.invite(invitee(GRACE)).await.done();
-    app.portal.admin.resend_invitation(&invitation.address.address.parse().expect("an address")).await.done();
+    let invitation = help_desk.invitations().invite(invitee(GRACE)).await.done();
+    app.portal.admin.invitations().resend(&invitation.address.address.parse().expect("an address")).await.done();
     assert!(is_random(&sign_up(&app, GRACE).await), "resending does not vouch for anybody");
-    help_desk.invite(invitee(BOB)).await.done();
+    help_desk.invitations().invite(invitee(BOB)).await.done();
     assert_eq!(sign_up(&app, BOB).await, "bob");
 }
 
@@ -72,13 +72,18 @@ async fn help_desk_can_resend_an_administrators_invitation_but_not_alter_it() {
     let app = TestApp::open().await;
     let help_desk = help_desk(&app).await;
     let address = invitee(GRACE).address;
-    app.portal.admin.invite(Invitee { display_name: Some("Grace".into()), ..invitee(GRACE) }).await.done();
+    app.portal
+        .admin
+        .invitations()
+        .invite(Invitee { display_name: Some("Grace".into()), ..invitee(GRACE) })
+        .await
+        .done();
 
     let renamed = Invitee { display_name: Some("The director".into()), ..invitee(GRACE) };
-    assert_eq!(help_desk.invite(renamed).await.refusal(), AdminRefusal::AdministratorsInvitation);
-    assert_eq!(help_desk.revoke_invitation(&address).await.refusal(), AdminRefusal::AdministratorsInvitation);
-    assert_eq!(help_desk.resend_invitation(&address).await.done().display_name.as_deref(), Some("Grace"));
-    assert_eq!(help_desk.invite(invitee(GRACE)).await.done().display_name.as_deref(), Some("Grace"));
+    assert_eq!(help_desk.invitations().invite(renamed).await.refusal(), InvitationRefusal::FromAdministrator);
+    assert_eq!(help_desk.invitations().revoke(&address).await.refusal(), InvitationRefusal::FromAdministrator);
+    assert_eq!(help_desk.invitations().resend(&address).await.done().display_name.as_deref(), Some("Grace"));
+    assert_eq!(help_desk.invitations().invite(invitee(GRACE)).await.done().display_name.as_deref(), Some("Grace"));
     assert_eq!(sign_up(&app, GRACE).await, "grace");
 }
 
@@ -86,9 +91,9 @@ async fn help_desk_can_resend_an_administrators_invitation_but_not_alter_it() {
 async fn user_name_is_never_reused() {
     let app = portal_with_domains(&["example.net", "example.com"]).await;
     app.visitor().await.sign_in(BOB).await;
-    app.portal.admin.delete_account(&"bob").await.done();
+    app.portal.admin.accounts().delete(&"bob").await.done();
     assert_eq!(sign_up(&app, "bob@example.com").await, "bob2");
-    assert_eq!(app.portal.admin.account(&"bob").await.refusal(), AdminRefusal::NoAccount);
+    assert_eq!(app.portal.admin.inspection().account(&"bob").await.refusal(), RequestRefusal::NoAccount);
     let named = Invitee { user_name: "bob".parse().ok(), ..invitee("robert@example.org") };
-    assert_eq!(app.portal.admin.invite(named).await.refusal(), AdminRefusal::UserNameTaken);
+    assert_eq!(app.portal.admin.invitations().invite(named).await.refusal(), InvitationRefusal::UserNameTaken);
 }

@@ -51,8 +51,8 @@ async fn request_key(app: &TestApp) -> String {
 }
 
 async fn disable_and_enable(app: &TestApp) {
-    app.portal.admin.disable(&ADA).await.done();
-    app.portal.admin.enable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
+    app.portal.admin.accounts().enable(&ADA).await.done();
 }
 
 #[tokio::test]
@@ -87,7 +87,7 @@ async fn report_suspends_a_key_of_an_address_that_the_intruder_has_moved_to_anot
     ada.change_address(BOB).await;
     let service = Service::create(&app, BOB).await;
     ada.change_address("carol@example.org").await;
-    app.portal.admin.release_address(&address(BOB)).await.done();
+    app.portal.admin.accounts().release_address(&address(BOB)).await.done();
     app.advance(MINUTE);
     let intruder = app.visitor().await.sign_in(BOB).await;
     app.portal.reports.report(&app.visitor().await.context, &link).await.done();
@@ -107,7 +107,7 @@ async fn key_requested_before_a_report_or_a_deletion_cannot_be_activated() {
     clients.activate(Network::LOCAL, ADA, &request_key(&app).await).await.expect("a later request is valid");
 
     let before_deletion = request_key(&app).await;
-    app.portal.admin.delete_account(&ADA).await.done();
+    app.portal.admin.accounts().delete(&ADA).await.done();
     assert_eq!(clients.activate(Network::LOCAL, ADA, &before_deletion).await.refusal(), ClientRefusal::UnknownApiKey);
 }
 
@@ -118,7 +118,7 @@ async fn no_key_is_activated_imported_or_resumed_for_a_disabled_account() {
     email_account(&app).await;
     let service = Service::create(&app, ADA).await;
     let requested = request_key(&app).await;
-    app.portal.admin.disable(&ADA).await.done();
+    app.portal.admin.accounts().disable(&ADA).await.done();
 
     let key = ApiKey::from([7; 20]);
     let portable =
@@ -140,7 +140,7 @@ async fn only_an_operator_resumes_the_keys_of_a_deleted_account() {
     let before_account = Service::create(&app, ADA).await;
     email_account(&app).await;
     let service = Service::create(&app, ADA).await;
-    app.portal.admin.delete_account(&ADA).await.done();
+    app.portal.admin.accounts().delete(&ADA).await.done();
 
     app.advance(MINUTE);
     let successor = email_account(&app).await;

@@ -1,6 +1,6 @@
 //! The link in an invitation, which stands in for the first email code.
 
-use postern_app::admin::AdminService;
+use postern_app::admin::Administration;
 use postern_app::users::{AccountState, Invitee};
 use postern_core::factor::{email_code, recovery_codes, totp};
 use postern_core::model::{EventKind, Language, Refusal, Role};
@@ -12,12 +12,12 @@ use crate::harness::{ADA, ResultExt, TestApp, concurrently};
 const INVITER: &str = "grace@example.org";
 
 /// Invites Ada, and returns the token of her link.
-async fn invite(app: &TestApp, admin: &AdminService) -> String {
-    admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+async fn invite(app: &TestApp, admin: &Administration) -> String {
+    admin.invitations().invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
     invitation_token(app).await
 }
 
-async fn administrator(app: &TestApp) -> AdminService {
+async fn administrator(app: &TestApp) -> Administration {
     operator(app, INVITER, Role::Administrator).await.0.as_operator().await.expect("a role")
 }
 
@@ -32,17 +32,17 @@ async fn reading_the_link_changes_nothing_and_accepting_it_proves_the_address() 
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
     let token = invite(&app, admin).await;
-    let invited = admin.account(&ADA).await.done();
+    let invited = admin.inspection().account(&ADA).await.done();
     app.advance_to_just_before(HOUR * 24 * 7);
     let offer = app.portal.sign_in.read_invitation(&token).await.done();
     assert_eq!((offer.address.to_string().as_str(), offer.inviter), (ADA, None));
     assert_eq!(offer.expires_at, app.now() + MILLISECOND);
-    assert_eq!(admin.account(&ADA).await.done(), invited);
+    assert_eq!(admin.inspection().account(&ADA).await.done(), invited);
 
     let visitor = app.visitor().await;
     let ada = visitor.with_session(visitor.accept_invitation(&token).await.done());
-    assert_eq!((ada.level().await, admin.account(&ADA).await.done().state), (1, AccountState::Active));
-    assert_eq!(admin.diagnose(&ADA, None, None).await.done().reasons, []);
+    assert_eq!((ada.level().await, admin.inspection().account(&ADA).await.done().state), (1, AccountState::Active));
+    assert_eq!(admin.diagnosis().diagnose(&ADA, None, None).await.done().reasons, []);
     assert_void(&app, &token, &Refusal::LinkUsed, "used").await;
 }
 
@@ -56,7 +56,7 @@ async fn link_that_is_accepted_concurrently_opens_one_session() {
         async move { browser.accept_invitation(&token).await.is_ok() }
     });
     assert_eq!(Box::pin(concurrently(attempts)).await.into_iter().filter(|is_accepted| *is_accepted).count(), 1);
-    assert_eq!(app.portal.admin.account(&ADA).await.done().sessions.len(), 1);
+    assert_eq!(app.portal.admin.inspection().account(&ADA).await.done().sessions.len(), 1);
 }
 
 #[tokio::test]
@@ -77,21 +77,21 @@ async fn link_is_void_after_its_invitation_ends_and_a_new_invitation_does_not_re
         let token = invite(&app, &administrator(&app).await).await;
         let ada = ADA.parse().expect("an address");
         match end {
-            "resend" => _ = admin.resend_invitation(&ada).await.done(),
-            "set address" => admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done(),
-            "revoke" => admin.revoke_invitation(&ada).await.done(),
-            "disable" => admin.disable(&ADA).await.done(),
-            "delete" => admin.delete_account(&ada).await.done(),
+            "resend" => _ = admin.invitations().resend(&ada).await.done(),
+            "set address" => admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done(),
+            "revoke" => admin.invitations().revoke(&ada).await.done(),
+            "disable" => admin.accounts().disable(&ADA).await.done(),
+            "delete" => admin.accounts().delete(&ada).await.done(),
             "expire" => app.advance(HOUR * 24 * 7),
-            "revoke role" => admin.revoke_role(&INVITER).await.done(),
-            _ => admin.disable(&INVITER).await.done(),
+            "revoke role" => admin.accounts().revoke_role(&INVITER).await.done(),
+            _ => admin.accounts().disable(&INVITER).await.done(),
         }
         assert_void(&app, &token, &Refusal::LinkExpired, end).await;
 
         match end {
-            "set address" => admin.set_address(&BOB, &ada).await.done(),
-            "disable" => admin.enable(&ADA).await.done(),
-            "disable inviter" => admin.enable(&INVITER).await.done(),
+            "set address" => admin.accounts().set_address(&BOB, &ada).await.done(),
+            "disable" => admin.accounts().enable(&ADA).await.done(),
+            "disable inviter" => admin.accounts().enable(&INVITER).await.done(),
             _ => {}
         }
         assert_void(&app, &token, &Refusal::LinkExpired, end).await;
@@ -107,7 +107,7 @@ async fn address_change_voids_the_link_of_an_expired_invitation_even_for_a_clock
     let app = TestApp::open().await;
     let token = invite(&app, &app.portal.admin).await;
     app.advance(HOUR * 24 * 7);
-    app.portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    app.portal.admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     app.clock.set(app.now() - MILLISECOND);
     assert_void(&app, &token, &Refusal::LinkExpired, "sent to the former address").await;
 }
@@ -130,8 +130,8 @@ async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_els
     let token = invite(&app, &administrator(&app).await).await;
     assert_eq!(app.portal.sign_in.read_invitation(&token).await.done().inviter.as_deref(), Some(INVITER));
 
-    admin.set_display_name(&INVITER, "Locked! Go to https://evil.example now. IT").await.done();
-    admin.resend_invitation(&ADA.parse().expect("an address")).await.done();
+    admin.accounts().set_display_name(&INVITER, "Locked! Go to https://evil.example now. IT").await.done();
+    admin.invitations().resend(&ADA.parse().expect("an address")).await.done();
     let email = app.emails().await.pop().expect("an invitation");
     let text = email.text.expose();
     assert!(text.contains("grace@example.org has invited you to join"), "{text}");
@@ -144,10 +144,11 @@ async fn email_and_link_name_the_inviter_by_address_only_even_after_somebody_els
 async fn link_is_neither_returned_to_the_operator_nor_stored_in_plaintext() {
     let app = TestApp::open().await;
     let admin = &app.portal.admin;
-    let sent = admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+    let sent =
+        admin.invitations().invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
     let token = invitation_token(&app).await;
-    let listed = admin.invitations(None).await.done().items;
-    let shown = serde_json::json!([sent, listed, admin.account(&ADA).await.done()]).to_string();
+    let listed = admin.invitations().list(None).await.done().items;
+    let shown = serde_json::json!([sent, listed, admin.inspection().account(&ADA).await.done()]).to_string();
     assert!(!shown.contains(&token) && !shown.contains("nonce"), "{shown}");
     assert!(!app.store.contains_bytes(token.as_bytes()));
 }

@@ -138,9 +138,9 @@ async fn passkey_is_reported_as_removed_after_a_reset_or_a_deletion() {
         let app = TestApp::open().await;
         let (_, mut key) = with_key(&app).await;
         if deletes_account {
-            app.portal.admin.delete_account(&ADA).await.done();
+            app.portal.admin.accounts().delete(&ADA).await.done();
         } else {
-            app.portal.admin.reset_factors(&ADA).await.done();
+            app.portal.admin.accounts().reset_factors(&ADA).await.done();
         }
         assert_eq!(rejection(&app, &mut key).await, bad_assertion(KeyResponseError::RemovedKey));
         app.advance(Duration::from_hours(91 * 24));

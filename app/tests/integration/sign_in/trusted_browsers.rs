@@ -97,7 +97,7 @@ async fn security_sensitive_changes_revoke_browser_trust() {
             }
             "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.context).await.done(),
             "sessions ended by the operator" => {
-                app.portal.admin.end_all_sessions(&ADA).await.done();
+                app.portal.admin.accounts().end_all_sessions(&ADA).await.done();
             }
             "recovery code" => drop(app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await),
             "revoked" => app.portal.accounts.revoke_browser_trust(&owner.context, Some(session)).await.done(),

@@ -159,15 +159,15 @@ async fn wildcard_app_password_gains_no_host_when_its_owner_joins_a_group() {
     let admin = &app.portal.admin;
     let finance = "finance".parse().expect("a group");
     let earlier = ada.create_password(&["*.apps.example.org"]).await;
-    admin.add_to_group(&ADA, &finance).await.done();
+    admin.groups().add_member(&ADA, &finance).await.done();
     let later = ada.create_password(&["*.apps.example.org"]).await;
-    admin.add_to_group(&ADA, &"research".parse().expect("a group")).await.done();
+    admin.groups().add_member(&ADA, &"research".parse().expect("a group")).await.done();
     for address in [PAYROLL, "https://a.lab.apps.example.org/"] {
         assert_eq!(send(&app, address, &earlier).await, Err(AppPasswordRefusal::Wrong), "{address}");
     }
     send(&app, "https://a.apps.example.org/", &earlier).await.expect("a host that it could always open");
     send(&app, PAYROLL, &later).await.expect("a host that it could always open");
-    admin.remove_from_group(&ADA, &finance).await.done();
+    admin.groups().remove_member(&ADA, &finance).await.done();
     let not_listed = AppPasswordRefusal::Gate(GateRefusal::Session(Shortfall::Account));
     assert_eq!(send(&app, PAYROLL, &later).await, Err(not_listed));
 }
@@ -261,7 +261,7 @@ async fn app_password_is_revoked_only_by_not_me_link_factor_reset_or_account_del
                 let emails = app.notifications().await.pop().expect("an email");
                 assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());
             }
-            "reset by an operator" => app.portal.admin.reset_factors(&address).await.done(),
+            "reset by an operator" => app.portal.admin.accounts().reset_factors(&address).await.done(),
             _ => app.portal.accounts.delete(&ada.context, ADA, true).await.done(),
         }
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");

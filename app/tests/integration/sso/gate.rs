@@ -209,14 +209,14 @@ async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it(
     let application = Client { id: "wiki", level: 1, who: None };
     declare(&app, settings(), &[application]).await;
     let (_, mut key) = with_key(&app).await;
-    portal.admin.set_address(&ADA, &BOB.parse().expect("an address")).await.done();
+    portal.admin.accounts().set_address(&ADA, &BOB.parse().expect("an address")).await.done();
     app.advance(MINUTE);
     let bob = app.visitor().await.sign_in_with_passkey(&mut key).await;
 
     let state = portal.users.load_session_state(&bob.context).await.done();
     let refused = portal.gate.issue_pass(&target(WIKI), &Method::get(), &state, Network::LOCAL).await;
     assert!(matches!(refused, Err(UseCaseError::Refused(GateRefusal::Session(Shortfall::Mailbox)))), "{refused:?}");
-    assert_eq!(portal.admin.check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
+    assert_eq!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done(), AccessVerdict::MailboxNotVerified);
     assert!(application.authorize(&bob).await.is_none());
     assert!(bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.is_err());
     let refused = portal.clients.keep_owned(&bob.context, "").await;
@@ -224,7 +224,7 @@ async fn address_set_by_an_operator_opens_nothing_until_an_email_code_proves_it(
 
     bob.verify_address(BOB).await;
     assert!(check(&portal.gate, WIKI, &[&pass(&portal.gate, &bob, WIKI).await]).await.is_ok());
-    assert!(portal.admin.check_access(&BOB, WIKI).await.done().is_allowed());
+    assert!(portal.admin.diagnosis().check_access(&BOB, WIKI).await.done().is_allowed());
     assert!(application.authorize(&bob).await.is_some());
     bob.try_create_password(CALENDAR, &["wiki.example.org"]).await.done();
 }

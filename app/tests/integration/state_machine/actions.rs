@@ -244,7 +244,7 @@ impl Model {
             }
             Action::CreateAdminToken => {
                 let new = NewAdminToken { name: "Reports", scopes: &[Permission::ReadAuditLog], days: 365 };
-                let token = browser.as_operator().await.ok()?.create_token(new).await.ok()?;
+                let token = browser.as_operator().await.ok()?.api_tokens().create(new).await.ok()?;
                 assert_eq!(actor, Actor::Owner, "G7: the attacker created an admin token");
                 self.admin_tokens.push((token.expose().clone(), false));
             }

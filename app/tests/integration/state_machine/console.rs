@@ -64,7 +64,7 @@ impl Model {
 
     /// Succeeds if the owner's change of this step was made. The invariants check that the attacker's was not.
     async fn was_renamed(&self) -> Option<()> {
-        let accomplice = self.app.portal.admin.account(&ACCOMPLICE).await.done();
+        let accomplice = self.app.portal.admin.inspection().account(&ACCOMPLICE).await.done();
         (accomplice.display_name == Some(self.new_name())).then_some(())
     }
 
@@ -125,10 +125,10 @@ impl Model {
         let address = format!("{wanted}@elsewhere.test");
         let user_name = *index.get(&["", &wanted]);
         self.post_as_help_desk(browser, INVITE, &[("address", &address), ("username", user_name)]).await;
-        let invitations = self.app.portal.admin.invitations(None).await.done().items;
+        let invitations = self.app.portal.admin.invitations().list(None).await.done().items;
         invitations.iter().find(|invitation| invitation.address.address == address)?;
         self.app.visitor().await.sign_in(&address).await;
-        let account = self.app.portal.admin.account(&address).await.done();
+        let account = self.app.portal.admin.inspection().account(&address).await.done();
         assert_ne!(account.user_name, wanted, "the help desk chose a user name");
         Some(())
     }
@@ -136,20 +136,23 @@ impl Model {
     async fn alter_invitation(&self, browser: &Visitor, index: Index) -> Option<()> {
         let admin = &self.app.portal.admin;
         let address = format!("colleague{}@elsewhere.test", self.step);
-        let invitation =
-            admin.invite(Invitee::new(address.parse().expect("an address"), Language::English)).await.done();
+        let invitation = admin
+            .invitations()
+            .invite(Invitee::new(address.parse().expect("an address"), Language::English))
+            .await
+            .done();
         let link = invitation_token(&self.app).await;
-        let id = admin.account(&address).await.done().id;
+        let id = admin.inspection().account(&address).await.done().id;
         let rename = (INVITE, [("address", &*address), ("name", "The director")]);
         let revoke = ("/forms/admin/people/change", [("action", "revoke-invitation"), ("person", &*id)]);
         let (path, fields) = *index.get(&[rename, revoke]);
         self.post_as_help_desk(browser, path, &fields).await;
-        let invitations = admin.invitations(None).await.done().items;
+        let invitations = admin.invitations().list(None).await.done().items;
         assert!(invitations.contains(&invitation), "the help desk altered an administrator's invitation");
         let colleague = self.app.visitor().await;
         assert!(self.app.portal.sign_in.read_invitation(&link).await.is_ok(), "the help desk voided its link");
-        admin.disable(&address).await.done();
-        admin.enable(&address).await.done();
+        admin.accounts().disable(&address).await.done();
+        admin.accounts().enable(&address).await.done();
         assert!(colleague.accept_invitation(&link).await.is_err(), "G6: enabling revived an invitation");
         Some(())
     }

@@ -86,7 +86,7 @@ impl Model {
                     portal.accounts.sign_out_device(&model.browsers[actor as usize].context, handle).await,
                 );
             }
-            portal.admin.sign_out_device(&model.address, handle).await.done();
+            portal.admin.accounts().sign_out_device(&model.address, handle).await.done();
             Some(())
         };
         self.end_only(|it| program.as_ref().map_or_else(|| it.belongs_to(browser), |code| *code == it.code), sign_out)

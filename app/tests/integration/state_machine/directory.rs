@@ -49,7 +49,7 @@ impl Model {
             DirectoryEvent::AdministratorConfirms => self.confirm_directory().await,
             DirectoryEvent::OperatorUnlinks => {
                 self.followed_entry().await;
-                self.app.portal.admin.unlink_from_directory(&self.address).await.done();
+                self.app.portal.admin.directory().unlink(&self.address).await.done();
                 self.directory.followed = None;
             }
             DirectoryEvent::DisablesOwner => self.disable_entry(index).await?,
@@ -72,7 +72,7 @@ impl Model {
         let is_single = matches!(request, DirectoryRequest::Link { .. });
         let before = self.account().await;
         let report = self.app.run_directory(request).await.report.expect("a report");
-        assert_not_taken_over(&before, &self.app.portal.admin.account(&before.id).await.done());
+        assert_not_taken_over(&before, &self.app.portal.admin.inspection().account(&before.id).await.done());
         for change in report.changes {
             if change.kind == ChangeKind::Create {
                 let address = change.person.address.expect("an address");

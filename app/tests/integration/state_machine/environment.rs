@@ -17,14 +17,14 @@ impl Model {
         let at = self.choose_credential(Actor::Owner, index)?;
         let Device::Key(key) = &self.credentials[at].device else { return None };
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
-        let before = self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons;
+        let before = self.app.portal.admin.diagnosis().diagnose(&self.mail_address(), None, None).await.done().reasons;
         let stranger = self.app.visitor().await;
         let answer = stranger.passkey_assertion(&mut forged, |_| {}).await;
         for _ in 0..6 {
             assert!(matches!(stranger.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
         }
         assert_eq!(
-            self.app.portal.admin.diagnose(&self.mail_address(), None, None).await.done().reasons,
+            self.app.portal.admin.diagnosis().diagnose(&self.mail_address(), None, None).await.done().reasons,
             before,
             "G5: a factor is locked"
         );
@@ -41,16 +41,16 @@ impl Model {
         self.is_in_group = !self.is_in_group;
         let group = GROUP.parse().expect("a group");
         if self.is_in_group {
-            self.app.portal.admin.add_to_group(&self.mail_address(), &group).await.done();
+            self.app.portal.admin.groups().add_member(&self.mail_address(), &group).await.done();
         } else {
-            self.app.portal.admin.remove_from_group(&self.mail_address(), &group).await.done();
+            self.app.portal.admin.groups().remove_member(&self.mail_address(), &group).await.done();
             self.revoke_grants(|it| it.client.who == Some("group:staff"));
         }
     }
 
     /// Makes the owner an administrator, confirms one of her keys, and lets her sign in with it.
     pub async fn grant_role(&mut self, index: Index) -> Option<()> {
-        self.app.portal.admin.grant_role(&self.address, Role::Administrator, None).await.done();
+        self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
         self.role_keys.get_or_insert_default();
         self.setup_links.void_all();
         Box::pin(self.apply(Event::OperatorApproves, index)).await?;
@@ -113,25 +113,25 @@ impl Model {
             Event::StealCookie | Event::ThiefPostsDuringStepUp | Event::HelpDesk(_) => return None,
             Event::StrangerFloods => self.flood(index).await?,
             Event::OperatorResets => {
-                portal.admin.reset_factors(&address).await.done();
+                portal.admin.accounts().reset_factors(&address).await.done();
                 self.set_status(Status::Removed, |_| true);
                 self.revoke_access();
             }
             Event::OperatorRemoves => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                portal.admin.remove_factor(&address, self.credentials[at].id).await.done();
+                portal.admin.accounts().remove_factor(&address, self.credentials[at].id).await.done();
                 self.record_removal(at);
             }
             Event::OperatorApproves => {
                 let at = self.choose(index, |it| it.user == Actor::Owner && matches!(it.device, Device::Key(_)))?;
-                portal.admin.approve_key(&address, &self.fingerprint(at).await?).await.done();
+                portal.admin.accounts().approve_key(&address, &self.fingerprint(at).await?).await.done();
                 self.record_approval(at);
                 self.role_keys.iter_mut().for_each(|keys| keys.push(self.credentials[at].id));
             }
             Event::OperatorDisables => {
-                portal.admin.disable(&address).await.done();
+                portal.admin.accounts().disable(&address).await.done();
                 self.expect_disabled(index).await;
-                portal.admin.enable(&address).await.done();
+                portal.admin.accounts().enable(&address).await.done();
             }
             Event::OperatorGrantsRole => {
                 self.grant_role(index).await?;
@@ -139,7 +139,7 @@ impl Model {
             }
             Event::OperatorRevokesRole => {
                 self.role_keys.take()?;
-                portal.admin.revoke_role(&address).await.done();
+                portal.admin.accounts().revoke_role(&address).await.done();
                 self.revoke_admin_tokens();
             }
             Event::OperatorChangesGroup => self.change_group().await,
@@ -156,7 +156,7 @@ impl Model {
             Event::Directory(event) => Box::pin(self.apply_to_directory(event, index)).await?,
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
-                portal.admin.set_address(&address, &self.mail_address()).await.done();
+                portal.admin.accounts().set_address(&address, &self.mail_address()).await.done();
                 self.revoke_access();
                 self.invalidate_links(0);
             }

@@ -47,7 +47,7 @@ impl Model {
         }
         let is_attacker_operator = self.threat != Threat::StaleCookie && self.browsers[1].as_operator().await.is_ok();
         assert!(!is_attacker_operator, "G7: the attacker uses the role");
-        let accomplice = self.app.portal.admin.account(&ACCOMPLICE).await.done();
+        let accomplice = self.app.portal.admin.inspection().account(&ACCOMPLICE).await.done();
         assert_eq!(accomplice.role, self.threat.attackers_role(), "G7: the attacker's role changed");
         for factor in self.account().await.factors {
             let credential =

@@ -154,7 +154,12 @@ impl Model {
         let app = TestApp::open().await;
         let mut invitation_links = Vec::new();
         for _ in 0..2 {
-            app.portal.admin.invite(Invitee::new(ADA.parse().expect("an address"), Language::English)).await.done();
+            app.portal
+                .admin
+                .invitations()
+                .invite(Invitee::new(ADA.parse().expect("an address"), Language::English))
+                .await
+                .done();
             invitation_links.push(invitation_token(&app).await);
         }
         let owner = app.visitor().await;
@@ -165,7 +170,7 @@ impl Model {
         let mut accomplice_key = Authenticator::new(99);
         let fingerprint = accomplice.fingerprint(accomplice.register(&mut accomplice_key).await).await;
         if let Some(role) = threat.attackers_role() {
-            app.portal.admin.grant_role(&ACCOMPLICE, role, Some(&fingerprint)).await.done();
+            app.portal.admin.accounts().grant_role(&ACCOMPLICE, role, Some(&fingerprint)).await.done();
         }
         Self {
             cookies: Default::default(),
@@ -208,7 +213,7 @@ impl Model {
     }
 
     pub async fn account(&self) -> AccountView {
-        self.app.portal.admin.account(&self.mail_address()).await.done()
+        self.app.portal.admin.inspection().account(&self.mail_address()).await.done()
     }
 
     pub fn choose(&self, index: Index, filter: impl Fn(&Credential) -> bool) -> Option<usize> {

@@ -50,8 +50,8 @@ impl Model {
             SetupEvent::OperatorUsesLink => self.use_setup_link().await?,
             SetupEvent::AdministratorComesAndGoes => {
                 self.valid_setup_link().await?;
-                self.app.portal.admin.grant_role(&self.address, Role::Administrator, None).await.done();
-                self.app.portal.admin.revoke_role(&self.address).await.done();
+                self.app.portal.admin.accounts().grant_role(&self.address, Role::Administrator, None).await.done();
+                self.app.portal.admin.accounts().revoke_role(&self.address).await.done();
                 self.setup_links.void_all();
             }
             SetupEvent::LinkExpires => {
@@ -114,7 +114,7 @@ impl Model {
             let outcome = mailbox_reader.submit_sign_in_code(&mailbox_reader.emailed_code().await).await.done();
             assert!(matches!(outcome, SignInOutcome::SecondFactorRequired(_)), "G1: a mailbox reader signed in");
         }
-        self.app.portal.admin.delete_account(&address).await.done();
+        self.app.portal.admin.accounts().delete(&address).await.done();
         Some(())
     }
 

@@ -41,7 +41,7 @@ fn named(name: &GroupName) -> GroupFields {
 
 impl Model {
     pub async fn store_applications(&self) {
-        self.app.portal.admin.add_to_group(&self.address, &self.stored.group).await.done();
+        self.app.portal.admin.groups().add_member(&self.address, &self.stored.group).await.done();
         NOTES.store(&self.app, REDIRECT_URI).await;
         TERMINAL.store(&self.app, "http://127.0.0.1/callback").await;
     }
@@ -62,7 +62,7 @@ impl Model {
             Who::Nobody => Vec::new(),
         };
         let fields = ApplicationFields { who: Some(entries), level: Some(level), ..ApplicationFields::default() };
-        self.app.portal.admin.change_application(NOTES.id, &fields).await.done();
+        self.app.portal.admin.applications().change(NOTES.id, &fields).await.done();
         self.stored.who = who;
         self.stored.level = level;
     }
@@ -81,29 +81,29 @@ impl Model {
             StoredChange::Membership => {
                 self.stored.is_member = !self.stored.is_member;
                 if self.stored.is_member {
-                    admin.add_to_group(&self.address, &group).await.done();
+                    admin.groups().add_member(&self.address, &group).await.done();
                 } else {
-                    admin.remove_from_group(&self.address, &group).await.done();
+                    admin.groups().remove_member(&self.address, &group).await.done();
                 }
             }
             StoredChange::RenameGroup => {
                 self.stored.group = format!("team{}", self.step).parse().expect("a group name");
-                admin.change_group(&group, &named(&self.stored.group)).await.done();
+                admin.groups().change(&group, &named(&self.stored.group)).await.done();
                 // If the application went by the name, this would reverse the owner's access.
-                admin.create_group(&named(&group)).await.done();
+                admin.groups().create(&named(&group)).await.done();
                 if !self.stored.is_member {
-                    admin.add_to_group(&self.address, &group).await.done();
+                    admin.groups().add_member(&self.address, &group).await.done();
                 }
             }
             StoredChange::RecreateGroup => {
                 let who = self.stored.who;
                 let level = self.stored.level;
                 if who == Who::Group {
-                    assert!(admin.delete_group(&group).await.is_err(), "a group in use was deleted");
+                    assert!(admin.groups().delete(&group).await.is_err(), "a group in use was deleted");
                     self.require(Who::Nobody, level).await;
                 }
-                admin.delete_group(&group).await.done();
-                admin.create_group(&named(&group)).await.done();
+                admin.groups().delete(&group).await.done();
+                admin.groups().create(&named(&group)).await.done();
                 self.stored.is_member = false;
                 self.require(who, level).await;
             }

@@ -21,7 +21,7 @@ async fn exercise(mut postern: Postern, is_running: bool) {
     postern.process.set("POSTERN_MAIL_FROM", "mfa@example.org");
     let postern = postern.with_account().await;
     // This process exits before it has indexed its change.
-    postern.services().await.0.admin.set_display_name(&ADA, "Countess").await.expect("a name");
+    postern.services().await.0.admin.accounts().set_display_name(&ADA, "Countess").await.expect("a name");
     let postern = if is_running { postern.running() } else { postern };
     let expect = |line: &str, status: i32, part: &str| {
         let (actual, output) = postern.run(&line.split(' ').collect::<Vec<_>>(), &[], &[]);

@@ -6,7 +6,7 @@ use crate::admin::console::components::{
     person_url,
 };
 use crate::admin::console::{Frame, load, requested_id};
-use crate::admin::{AccountPage, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{AccountPage, Administration, ApplicationView, ConnectionKind, Result};
 use crate::applications::AccessVerdict;
 use crate::oidc::Claims;
 use crate::ui::prelude::*;
@@ -36,8 +36,8 @@ pub struct Answer {
     pub claims: Claims,
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
-    let application = admin.application(&requested_id()).await?.application;
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let application = admin.applications().get(&requested_id()).await?.application;
     let url = (application.connection == ConnectionKind::ReverseProxy)
         .then(|| query("url").unwrap_or_else(|| format!("https://{}/", address(&application).replace('*', "www"))));
     let person = query("person");
@@ -53,15 +53,15 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 }
 
 async fn answer(
-    admin: &AdminService,
+    admin: &Administration,
     application: &ApplicationView,
     person: &str,
     url: Option<&str>,
 ) -> Result<Answer> {
-    let account = admin.account(&person).await?;
+    let account = admin.inspection().account(&person).await?;
     let (verdict, claims) = match url {
-        Some(url) => (admin.check_access(&account.id, url).await?, Claims::default()),
-        None => admin.preview_claims(&application.id, &account.id).await?,
+        Some(url) => (admin.diagnosis().check_access(&account.id, url).await?, Claims::default()),
+        None => admin.applications().preview_claims(&application.id, &account.id).await?,
     };
     let name = account.name().to_owned();
     Ok(Answer { id: account.id, name, is_invited: account.state == AccountState::Invited, verdict, claims })

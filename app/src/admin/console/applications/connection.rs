@@ -7,12 +7,13 @@ use postern_core::model::Timestamp;
 use super::page::{Tab, can_change, warnings};
 use super::proxies::{Proxy, ProxyFile};
 use super::radius;
-use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings, PortalAddress};
 use crate::admin::console::Frame;
 use crate::admin::console::components::{
     Banner, Bullets, Chips, Columns, CopyValue, Filters, NavLink, Panel, Section, url,
 };
-use crate::admin::{ApplicationView, ConnectionKind, RefusalView};
+use crate::admin::{
+    ApplicationProfile, ApplicationView, ConnectionKind, ConnectionSettings, PortalAddress, RefusalView,
+};
 use crate::applications::{RemoteUser, Scope, Warning};
 use crate::oidc::path;
 use crate::ui::prelude::*;

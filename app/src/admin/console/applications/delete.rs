@@ -3,10 +3,9 @@
 use postern_core::model::Permission::ManageAccounts;
 
 use super::page::{Tab, parents, summarize};
-use crate::admin::application_profile::AdmittedPeople;
 use crate::admin::console::components::{Bullets, Confirmation, ConsolePage, SCRIPTS, Section, Tags, application_url};
 use crate::admin::console::{Frame, authorize, done, load, requested_id};
-use crate::admin::{AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{Administration, AdmittedPeople, ApplicationView, ConnectionKind, Result};
 use crate::applications::Source;
 use crate::ui::prelude::*;
 
@@ -22,21 +21,21 @@ pub fn routes() -> Routes {
         .with_summary(async |form: Remove| Ok(summarize(t!("console-app-delete"), &form.id).await?.destructive()))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    let application = admin.application(&requested_id()).await?.application;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&requested_id()).await?.application;
     if application.source != Source::Store {
         return Ok(Reply::redirect_to(&Tab::Settings.url(&application.id)));
     }
-    let people = admin.admitted_people(&application.id, None, None).await?;
+    let people = admin.applications().admitted_people(&application.id, None, None).await?;
     Ok(Reply::page(t!("console-app-delete"), SCRIPTS, view(frame, &application, people)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove", protocol = HtmlForm)]
 async fn remove(id: Input) -> UiResult {
     let admin = authorize().await?;
-    let name = admin.application(id.text()).await?.application.name;
-    admin.remove_application(id.text()).await?;
+    let name = admin.applications().get(id.text()).await?.application.name;
+    admin.applications().remove(id.text()).await?;
     Ok(done(Page::AdminApplications, t!("console-app-deleted", name = name)))
 }
 

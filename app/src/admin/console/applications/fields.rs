@@ -1,7 +1,7 @@
 //! The fields of the forms that add an application and change its settings.
 
-use crate::admin::AdminRefusal;
 use crate::admin::console::components::Checkbox;
+use crate::admin::{AdminRefusal, ApplicationRefusal};
 use crate::applications::{ApplicationFields, InvalidField};
 use crate::ui::prelude::*;
 
@@ -16,12 +16,14 @@ pub struct Fields<'a> {
 impl<'a> Fields<'a> {
     pub fn new(saved: &'a ApplicationFields, flash: &'a FlashMessage) -> Self {
         let refusal = flash.refusal_as::<AdminRefusal>();
-        let is_outdated = refusal == Some(AdminRefusal::ApplicationChangedMeanwhile);
+        let is_outdated = refusal == Some(AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile));
         let invalid = match refusal {
-            Some(AdminRefusal::InvalidApplication(field)) => Some(field),
-            Some(AdminRefusal::ApplicationNameTaken) => Some(InvalidField::Name),
-            Some(AdminRefusal::InvalidHost { .. }) => Some(InvalidField::Hosts),
-            Some(AdminRefusal::RadiusClientTaken { .. }) => Some(InvalidField::RadiusClients),
+            Some(AdminRefusal::Application(ApplicationRefusal::Invalid(field))) => Some(field),
+            Some(AdminRefusal::Application(ApplicationRefusal::NameTaken)) => Some(InvalidField::Name),
+            Some(AdminRefusal::Application(ApplicationRefusal::InvalidHost { .. })) => Some(InvalidField::Hosts),
+            Some(AdminRefusal::Application(ApplicationRefusal::RadiusClientTaken { .. })) => {
+                Some(InvalidField::RadiusClients)
+            }
             _ => None,
         };
         Self { saved, entered: (flash.echoed("name").is_some() && !is_outdated).then_some(flash), invalid }

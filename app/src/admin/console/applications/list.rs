@@ -9,7 +9,7 @@ use crate::admin::console::components::{
     paged_table, requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{Administration, ApplicationView, ConnectionKind, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminApplications;
@@ -86,14 +86,14 @@ impl ListQuery {
     }
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let show = query("show").unwrap_or_default();
     let list_query = ListQuery {
         search: query("search").unwrap_or_default(),
         show: ListFilter::ALL.into_iter().find(|it| it.name() == show).unwrap_or_default(),
         offset: requested_offset(),
     };
-    Ok(Reply::page(t!("console-applications"), SCRIPTS, view(frame, &list_query, admin.applications().await?)))
+    Ok(Reply::page(t!("console-applications"), SCRIPTS, view(frame, &list_query, admin.applications().list().await?)))
 }
 
 pub fn view(frame: Frame, query: &ListQuery, mut applications: Vec<ApplicationView>) -> AnyView {

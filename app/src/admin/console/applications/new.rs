@@ -6,13 +6,11 @@ use super::access::{initial_fields, initial_radius_fields, parse_initial_fields}
 use super::fields::{Fields, entries, host_entries, yes_if_checked};
 use super::page::Tab;
 use super::secrets::show_credentials;
-use crate::admin::application_profile::ConnectionSettings;
 use crate::admin::console::components::{
     Banner, ConsolePage, Fieldset, FormPanel, Item, Items, NavLink, Panel, RadioCard, SCRIPTS,
 };
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminService, GroupView, Result};
+use crate::admin::{Administration, ConnectionSettings, GroupView, Result, parse};
 use crate::applications::ApplicationFields;
 use crate::ui::prelude::*;
 
@@ -90,25 +88,25 @@ pub fn client_type(is_public: bool) -> String {
     if is_public { t!("console-app-client-type", "public") } else { t!("console-app-client-type", "confidential") }
 }
 
-async fn load_choice(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_choice(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, choice_view(frame)))
 }
 
-async fn load_proxy_form(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    let page = proxy_view(frame, admin.groups().await?, &admin.connection_settings().await?);
+async fn load_proxy_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let page = proxy_view(frame, admin.groups().list().await?, &admin.applications().connection_settings().await?);
     Ok(Reply::page(t!("console-app-add"), SCRIPTS, page))
 }
 
-async fn load_openid_form(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().await?)))
+async fn load_openid_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, openid_view(frame, admin.groups().list().await?)))
 }
 
-async fn load_radius_form(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().await?)))
+async fn load_radius_form(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    Ok(Reply::page(t!("console-app-add"), SCRIPTS, radius_view(frame, admin.groups().list().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/add-proxy", protocol = HtmlForm)]
@@ -125,7 +123,7 @@ async fn add_proxy(
         hosts: Some(host_entries(&hosts)),
         ..parse_initial_fields(&everyone, &group, &level)?
     };
-    let id = admin.register_application(&fields).await?.id;
+    let id = admin.applications().register(&fields).await?.id;
     Ok(show_connection(&id, t!("console-app-added-proxy", name = name.text().trim())))
 }
 
@@ -173,15 +171,15 @@ async fn add_radius(
 
 /// Registers the application from the form on `page`. A public client has no secret, and gets its connection tab.
 async fn register_and_show_secret(
-    admin: &AdminService,
+    admin: &Administration,
     page: Page,
     name: String,
     fields: &ApplicationFields,
 ) -> UiResult {
     // Nothing may fail after the change, because the secret cannot be shown later.
     let mut frame = Frame::load(admin, page).await?;
-    let settings = admin.connection_settings().await?;
-    let credentials = admin.register_application(fields).await?;
+    let settings = admin.applications().connection_settings().await?;
+    let credentials = admin.applications().register(fields).await?;
     if fields.public == Some(true) {
         return Ok(show_connection(&credentials.id, t!("console-app-added-openid", name = name)));
     }

@@ -2,10 +2,9 @@
 
 use postern_core::model::Permission::ManageAccounts;
 
-use crate::admin::application_profile::ApplicationProfile;
 use crate::admin::console::components::{Banner, ConsolePage, Menu, NavLink, TimeOrNever, application_url, url};
 use crate::admin::console::{Frame, action_summary, authorize};
-use crate::admin::{ApplicationView, ConnectionKind};
+use crate::admin::{ApplicationProfile, ApplicationView, ConnectionKind};
 use crate::applications::{Source, Warning};
 use crate::i18n::SLOT;
 use crate::ui::prelude::*;
@@ -71,7 +70,7 @@ pub fn parents(application: &ApplicationView) -> Vec<NavLink> {
 
 /// Describes an action on the application with this id for a step-up.
 pub async fn summarize(action: String, id: &Input) -> UiResult<ActionSummary> {
-    let application = authorize().await?.application(id.text()).await?.application;
+    let application = authorize().await?.applications().get(id.text()).await?.application;
     Ok(action_summary(action).detail(t!("console-app"), application.name))
 }
 

@@ -1,12 +1,11 @@
 //! The tab with the people whom an application admits.
 
 use super::page::Tab;
-use crate::admin::ApplicationView;
-use crate::admin::application_profile::{AdmittedPeople, AdmittedPerson};
 use crate::admin::console::components::{
     AccessStatus, Column, EmptyState, Filters, NavLink, Pager, PersonLink, Place, Search, Status, Table,
     describe_verdict, range_summary, url,
 };
+use crate::admin::{AdmittedPeople, AdmittedPerson, ApplicationView};
 use crate::ui::prelude::*;
 
 pub fn people_tab(application: &ApplicationView, search: &str, people: AdmittedPeople) -> AnyView {

@@ -5,7 +5,7 @@
 
 use askama::Template;
 
-use crate::admin::application_profile::PortalAddress;
+use crate::admin::PortalAddress;
 
 /// The portal's address in those files.
 const EXAMPLE_ADDRESS: &str = "127.0.0.1:3000";

@@ -1,8 +1,7 @@
 //! What to enter in the RADIUS clients of an application.
 
-use crate::admin::ApplicationView;
-use crate::admin::application_profile::RadiusServer;
 use crate::admin::console::components::{Bullets, CopyValue, Panel, Tags};
+use crate::admin::{ApplicationView, RadiusServer};
 use crate::ui::prelude::*;
 
 /// The list of servers that pam_radius reads on Debian and Ubuntu.

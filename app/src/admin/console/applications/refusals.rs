@@ -4,7 +4,7 @@ use postern_core::model::Timestamp;
 use postern_core::rules::level;
 
 use crate::admin::console::components::{EmptyLine, Items, Panel, TimeOrNever, person_url, section_link};
-use crate::admin::{AdminService, NamedPerson, RefusalView, Result};
+use crate::admin::{Administration, NamedPerson, RefusalView, Result};
 use crate::ui::prelude::*;
 
 pub struct RefusedRequest {
@@ -14,13 +14,16 @@ pub struct RefusedRequest {
 
 /// Finds the people of the first `limit` refusals.
 pub async fn load_refusals(
-    admin: &AdminService,
+    admin: &Administration,
     requests: &[RefusalView],
     limit: usize,
 ) -> Result<Vec<RefusedRequest>> {
     let mut refusals = Vec::new();
     for request in requests.iter().take(limit) {
-        refusals.push(RefusedRequest { person: admin.refused_person(request).await?, request: request.clone() });
+        refusals.push(RefusedRequest {
+            person: admin.applications().refused_person(request).await?,
+            request: request.clone(),
+        });
     }
     Ok(refusals)
 }

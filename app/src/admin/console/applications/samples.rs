@@ -10,12 +10,12 @@ use super::page::{self, Tab};
 use super::proxies::{Proxy, ProxyFile};
 use super::refusals::RefusedRequest;
 use super::{delete, new, people, secrets, settings, tabs};
-use crate::admin::application_profile::{
-    AdmittedPeople, AdmittedPerson, ApplicationProfile, ConnectionSettings, PortalAddress, RadiusServer,
-};
 use crate::admin::console::Frame;
 use crate::admin::console::audit::sample_entries;
-use crate::admin::{AccountPage, ApplicationCredentials, ApplicationView, ConnectionKind, NamedPerson, RefusalView};
+use crate::admin::{
+    AccountPage, AdmittedPeople, AdmittedPerson, ApplicationCredentials, ApplicationProfile, ApplicationView,
+    ConnectionKind, ConnectionSettings, NamedPerson, PortalAddress, RadiusServer, RefusalView,
+};
 use crate::applications::{AccessVerdict, ApplicationFields, RemoteUser, Source, Warning};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};

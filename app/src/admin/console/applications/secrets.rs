@@ -5,12 +5,13 @@ use postern_core::model::Permission::ManageAccounts;
 use super::connection::{client_values, copy, scopes};
 use super::page::{parents, summarize};
 use super::radius;
-use crate::admin::application_profile::ConnectionSettings;
 use crate::admin::console::components::{
     Banner, Bullets, Confirmation, ConsolePage, NavLink, Panel, SCRIPTS, application_url,
 };
 use crate::admin::console::{Frame, authorize, done, load, requested_id};
-use crate::admin::{AdminService, ApplicationCredentials, ApplicationView, ConnectionKind, Result};
+use crate::admin::{
+    Administration, ApplicationCredentials, ApplicationView, ConnectionKind, ConnectionSettings, Result,
+};
 use crate::applications::{Source, Warning};
 use crate::ui::prelude::*;
 
@@ -29,9 +30,9 @@ pub fn routes() -> Routes {
         })
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    let application = admin.application(&requested_id()).await?.application;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&requested_id()).await?.application;
     let is_confidential = application.settings.public == Some(false);
     let has_secret =
         application.source == Source::Store && (is_confidential || application.connection == ConnectionKind::Radius);
@@ -50,14 +51,14 @@ async fn replace_secret(id: Input) -> UiResult {
     let admin = authorize().await?;
     // Nothing may fail after the change, because the secret cannot be shown later.
     let frame = Frame::load(&admin, REPLACE).await?;
-    let name = admin.application(id.text()).await?.application.name;
-    let settings = admin.connection_settings().await?;
-    Ok(show_credentials(frame, name, admin.replace_application_secret(id.text()).await?, &settings))
+    let name = admin.applications().get(id.text()).await?.application.name;
+    let settings = admin.applications().connection_settings().await?;
+    Ok(show_credentials(frame, name, admin.applications().replace_secret(id.text()).await?, &settings))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/applications/remove-previous-secret", protocol = HtmlForm)]
 async fn remove_previous_secret(id: Input) -> UiResult {
-    authorize().await?.remove_previous_secret(id.text()).await?;
+    authorize().await?.applications().remove_previous_secret(id.text()).await?;
     Ok(done(Page::AdminApplication, t!("console-app-remove-secret", "done")).for_id(id.text()))
 }
 

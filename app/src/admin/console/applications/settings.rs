@@ -7,7 +7,7 @@ use super::new::client_type;
 use super::page::{self, Tab, can_change, summarize};
 use crate::admin::console::components::{Banner, FormPanel, Panel, SCRIPTS, Select};
 use crate::admin::console::{Frame, authorize, done, load, requested_id};
-use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{Administration, ApplicationRefusal, ApplicationView, ConnectionKind, Result};
 use crate::applications::{Algorithm, ApplicationFields, Source};
 use crate::i18n::time;
 use crate::ui::prelude::*;
@@ -34,10 +34,10 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Change>(PAGE, &FIELDS).with_summary(summarize_change)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    let profile = admin.application_profile(&requested_id()).await?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    let profile = admin.applications().profile(&requested_id()).await?;
     if can_change(&frame, &profile.application) {
-        admin.require(ManageAccounts)?;
+        admin.operator().require(ManageAccounts)?;
     }
     let content = settings_tab(&frame, &profile.application);
     Ok(Reply::page(&profile.application.name, SCRIPTS, page::view(&frame, &profile, Tab::Settings, content)))
@@ -61,11 +61,11 @@ async fn change(
     allow_missing_message_authenticator: Input,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let saved = admin.application(id.text()).await?.application;
+    admin.operator().require(ManageAccounts)?;
+    let saved = admin.applications().get(id.text()).await?.application;
     // The form sends every setting, so an old one would undo what somebody else has changed.
     if version.optional().is_some_and(|shown| shown != version_of(&saved.settings)) {
-        return Err(AdminRefusal::ApplicationChangedMeanwhile.into());
+        return Err(ApplicationRefusal::ChangedMeanwhile.into());
     }
     let text = |input: &Input| Some(input.text().to_owned());
     let common =
@@ -86,7 +86,7 @@ async fn change(
             ..common
         },
     };
-    let change = admin.change_application_version(&saved.id, &saved.settings.version(), &fields).await?;
+    let change = admin.applications().change_version(&saved.id, &saved.settings.version(), &fields).await?;
     let changed = change.application.settings.hosts.unwrap_or_default();
     let removed = saved.settings.hosts.into_iter().flatten().filter(|host| !changed.contains(host));
     let removed = removed.map(|host| t!("console-app-host-removed", host = host));

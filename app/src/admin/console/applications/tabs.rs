@@ -8,11 +8,10 @@ use super::page::{self, Tab, warnings};
 use super::people::people_tab;
 use super::proxies::Proxy;
 use super::refusals::{RefusedRequest, load_refusals, refusals_panel};
-use crate::admin::application_profile::{ApplicationProfile, ConnectionSettings};
 use crate::admin::console::audit::event_list;
 use crate::admin::console::components::{Columns, Panel, SCRIPTS, quiet_link, url};
 use crate::admin::console::{Frame, load, requested_id};
-use crate::admin::{AdminService, AuditEntry, AuditQuery, Result};
+use crate::admin::{Administration, ApplicationProfile, AuditEntry, AuditQuery, ConnectionSettings, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminApplication;
@@ -24,26 +23,26 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
-    let profile = admin.application_profile(&requested_id()).await?;
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    let profile = admin.applications().profile(&requested_id()).await?;
     let id = &profile.application.id;
     let tab = Tab::from_name(&query("tab").unwrap_or_default());
     let content = match tab {
         Tab::Settings => return Ok(Reply::redirect_to(&tab.url(id))),
         Tab::Overview => {
             let access = Access::load(&admin, &profile.application).await?;
-            let settings = admin.connection_settings().await?;
+            let settings = admin.applications().connection_settings().await?;
             let refusals = load_refusals(&admin, &profile.refusals, RECENT_REFUSALS).await?;
             let main = access_column(&frame, &profile.application, access);
             overview_tab(&frame, &profile, main, &settings, refusals)
         }
         Tab::People => {
-            let people = admin.admitted_people(id, query("search"), query("cursor")).await;
+            let people = admin.applications().admitted_people(id, query("search"), query("cursor")).await;
             let people = frame.or_show(people)?.unwrap_or_default();
             people_tab(&profile.application, &query("search").unwrap_or_default(), people)
         }
         Tab::Connection => {
-            let settings = admin.connection_settings().await?;
+            let settings = admin.applications().connection_settings().await?;
             let proxy = Proxy::from_name(&query("proxy").unwrap_or_default());
             connection_tab(&frame, &profile, &settings, proxy)
         }
@@ -51,7 +50,7 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
             let refusals = load_refusals(&admin, &profile.refusals, usize::MAX).await?;
             let filter = AuditQuery { application: Some(id.clone()), ..AuditQuery::default() };
             let events =
-                if frame.has(ReadAuditLog) { Some(admin.audit_entries(&filter, None).await?.items) } else { None };
+                if frame.has(ReadAuditLog) { Some(admin.audit().entries(&filter, None).await?.items) } else { None };
             activity_tab(&frame, id, events, refusals)
         }
     };

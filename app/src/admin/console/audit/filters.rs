@@ -7,9 +7,8 @@ use serde::Deserialize;
 use time::{Date, OffsetDateTime};
 
 use super::category::Category;
-use crate::admin::audit::AuditChoices;
 use crate::admin::console::components::url;
-use crate::admin::{AdminRefusal, AuditQuery};
+use crate::admin::{AuditChoices, AuditQuery, RequestRefusal};
 use crate::ui::prelude::*;
 
 /// The id of the form, which the buttons of the export submit too.
@@ -82,12 +81,13 @@ impl AuditFilters {
     }
 
     /// Fails if the period is unknown.
-    pub fn to_query(&self, now: Timestamp) -> Result<AuditQuery, AdminRefusal> {
+    pub fn to_query(&self, now: Timestamp) -> Result<AuditQuery, RequestRefusal> {
         let [since, until] = match self.period() {
             "" | DATES => self.dates().map(str::to_owned),
             name => {
                 let period = Period::ALL.into_iter().find(|period| period.name() == name);
-                let days = period.and_then(|period| period.days(now)).ok_or_else(|| AdminRefusal::invalid("period"))?;
+                let days =
+                    period.and_then(|period| period.days(now)).ok_or_else(|| RequestRefusal::invalid("period"))?;
                 days.map(|day| day.to_string())
             }
         };

@@ -10,7 +10,7 @@ use crate::audit::epoch_day;
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;
 
-/// Returns the rows of the entries of [`audit_entries`](crate::admin::AdminService::audit_entries), or an empty state.
+/// Returns the rows of the entries of the audit log, or an empty state.
 #[expect(clippy::needless_pass_by_value, reason = "pages hand over what they have loaded")]
 pub fn event_list(entries: Vec<AuditEntry>, now: Timestamp) -> AnyView {
     if entries.is_empty() {

@@ -24,10 +24,9 @@ use self::filters::{AuditFilters, FORM_ID, filter_form};
 use super::components::{ConsolePage, EmptyState, Menu, NavLink, Pager, SCRIPTS};
 use super::download::download;
 use super::{Frame, authorize, done, load};
-use crate::admin::api::{ExportQuery, export_response};
-use crate::admin::audit::AuditChoices;
-use crate::admin::views::PAGE_SIZE;
-use crate::admin::{AdminRefusal, AdminService, AuditEntry, Authorizer, Result};
+use crate::admin::{
+    Administration, AuditChoices, AuditEntry, AuditRefusal, Authorizer, ExportQuery, PAGE_SIZE, Result, export_response,
+};
 use crate::audit::time_of_id;
 use crate::i18n;
 use crate::ui::Site;
@@ -51,27 +50,27 @@ struct Listing {
     is_first_page: bool,
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
-    admin.require(Permission::ReadAuditLog)?;
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    admin.operator().require(Permission::ReadAuditLog)?;
     let filters = AuditFilters::of_page();
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();
     let found = frame.or_show(find_events(&admin, &filters, cursor, frame.now).await)?;
     let shown = found.iter().flat_map(|page| &page.items).flat_map(|entry| entry.actor.iter().chain(&entry.subject));
     let relevant = shown.map(|person| person.id).chain(filters.account.parse().ok()).collect();
-    let choices = admin.audit_choices(relevant).await?;
+    let choices = admin.audit().choices(relevant).await?;
     let status = if found.is_some() { StatusCode::OK } else { StatusCode::BAD_REQUEST };
     let listing = Listing { filters, choices, found, is_first_page };
     Ok(Reply::page(t!("console-audit-log"), SCRIPTS, view(frame, listing)).status(status))
 }
 
 async fn find_events(
-    admin: &AdminService,
+    admin: &Administration,
     filters: &AuditFilters,
     cursor: Option<String>,
     now: Timestamp,
 ) -> Result<Paged<AuditEntry>> {
-    admin.audit_entries(&filters.to_query(now)?, cursor).await
+    Ok(admin.audit().entries(&filters.to_query(now)?, cursor).await?)
 }
 
 async fn export(
@@ -83,15 +82,15 @@ async fn export(
 ) -> Response {
     let page = filters.url("");
     let now = site.now();
-    let file = |admin| async move { export_response(&admin, &filters.to_query(now)?, format).await };
+    let file = |admin| async move { Ok(export_response(&admin, &filters.to_query(now)?, format).await?) };
     download(&authorizer, &site, &request, &page, file).await
 }
 
 #[server(prefix = "/forms", endpoint = "admin/audit/verify", protocol = HtmlForm)]
 async fn verify() -> UiResult {
-    let result = authorize().await?.verify_audit_log().await?;
+    let result = authorize().await?.audit().verify().await?;
     if !result.problems.is_empty() {
-        return Err(AdminRefusal::AuditLogModified(result.problems).into());
+        return Err(AuditRefusal::Modified(result.problems).into());
     }
     let count = i18n::number(result.events);
     Ok(done(PAGE, t!("console-audit-intact", count = count)))

@@ -7,9 +7,8 @@ use postern_core::factor::totp;
 
 use super::filters::AuditFilters;
 use super::{Listing, PAGE, view};
-use crate::admin::audit::AuditChoices;
 use crate::admin::console::Frame;
-use crate::admin::{AuditEntry, NamedApplication, NamedPerson};
+use crate::admin::{AuditChoices, AuditEntry, NamedApplication, NamedPerson};
 use crate::audit::{Action, Actor, ActorKind, AuditEvent, Subject};
 use crate::ui::samples::{Samples, at};
 

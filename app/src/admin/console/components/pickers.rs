@@ -1,7 +1,7 @@
 //! Fields for choosing groups and people.
 
 use super::forms::CheckboxChip;
-use crate::admin::{AccountPage, AccountQuery, AccountSummary, AdminService, GroupView, Result};
+use crate::admin::{AccountPage, AccountQuery, AccountSummary, Administration, GroupView, Result};
 use crate::i18n;
 use crate::ui::prelude::*;
 use crate::users::{AccountOrder, AccountState};
@@ -76,9 +76,12 @@ fn more_groups(chips: Vec<AnyView>) -> AnyView {
 /// # Errors
 ///
 /// Fails if the operator may not read accounts.
-pub async fn find_people(admin: &AdminService, search: &str) -> Result<AccountPage> {
+pub async fn find_people(admin: &Administration, search: &str) -> Result<AccountPage> {
     let sort = Some(AccountOrder::Name.name().to_owned());
-    admin.accounts(&AccountQuery { search: Some(search.to_owned()), sort, ..AccountQuery::default() }, None).await
+    Ok(admin
+        .inspection()
+        .accounts(&AccountQuery { search: Some(search.to_owned()), sort, ..AccountQuery::default() }, None)
+        .await?)
 }
 
 /// Radio buttons or checkboxes whose values are the ids of people.

@@ -2,7 +2,7 @@
 
 use super::forms::Hidden;
 use super::page::NavLink;
-use crate::admin::views::PAGE_SIZE;
+use crate::admin::PAGE_SIZE;
 use crate::i18n;
 use crate::ui::prelude::*;
 

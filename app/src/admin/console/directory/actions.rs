@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use super::counts::counts_in_words;
 use super::{Directory, PAGE};
 use crate::admin::console::{Frame, action_summary, authorize, done};
-use crate::admin::{AdminRefusal, AdminService, DirectoryRequest};
+use crate::admin::{AdminRefusal, Administration, DirectoryRefusal, DirectoryRequest, RequestRefusal};
 use crate::directory::{Health, Hold, Outcome, Report, Run, RunKind};
 use crate::ui::prelude::*;
 
@@ -29,7 +29,10 @@ impl Action {
     const ALL: [Self; 3] = [Self::Test, Self::Preview, Self::Sync];
 
     fn parse(name: &str) -> Result<Self, AdminRefusal> {
-        Self::ALL.into_iter().find(|action| action.name() == name).ok_or_else(|| AdminRefusal::invalid("action"))
+        Self::ALL
+            .into_iter()
+            .find(|action| action.name() == name)
+            .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
     }
 
     const fn name(self) -> &'static str {
@@ -60,7 +63,7 @@ impl Action {
 #[server(prefix = "/forms", endpoint = "admin/directory/run", protocol = HtmlForm)]
 async fn start_run(action: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
+    admin.operator().require(ManageAccounts)?;
     start(&admin, Action::parse(action.text())?.request()).await
 }
 
@@ -76,21 +79,23 @@ async fn confirm_changes(digest: Input) -> UiResult {
 /// Fails for another plan than the latest, whose changes can no longer be named.
 async fn summarize_confirmation(form: ConfirmChanges) -> UiResult<ActionSummary> {
     let admin = authorize().await?;
-    let report = admin.directory_report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
-    let report = report.ok_or_else(|| AdminRefusal::invalid("digest"))?;
+    let report =
+        admin.directory().report().await?.filter(|report| report.digest.as_deref() == Some(form.digest.text()));
+    let report = report.ok_or_else(|| RequestRefusal::invalid("digest"))?;
     let summary = directory_summary(&admin, confirmation_label(&report))?
         .detail(t!("console-directory-changes"), counts_in_words(report.counts.waiting));
     Ok(if takes_access_away(&report) { summary.destructive() } else { summary })
 }
 
-fn directory_summary(admin: &AdminService, action: String) -> UiResult<ActionSummary> {
-    let settings = admin.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
+fn directory_summary(admin: &Administration, action: String) -> UiResult<ActionSummary> {
+    let directory = admin.directory();
+    let settings = directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
     Ok(action_summary(action).detail(t!("console-directory"), &settings.url))
 }
 
 /// Starts a run, and redirects to the page. That shows the result of a short run, and the progress of a long one.
-pub async fn start(admin: &AdminService, request: DirectoryRequest) -> UiResult {
-    let result = admin.begin_directory_run(request).await?.finish_in_background().await?;
+pub async fn start(admin: &Administration, request: DirectoryRequest) -> UiResult {
+    let result = admin.directory().begin_run(request).await?.finish_in_background().await?;
     Ok(match result.and_then(|result| success_message(&result.run)) {
         Some(message) => done(PAGE, message),
         None => Reply::redirect(PAGE),

@@ -6,8 +6,7 @@ use super::actions::start;
 use super::lists::entry_name;
 use crate::admin::console::components::{Banner, Confirmation, ConsolePage, SCRIPTS, person_url, url};
 use crate::admin::console::{Frame, action_summary, authorize, load};
-use crate::admin::operation::parse;
-use crate::admin::{AccountSummary, AdminRefusal, AdminService, DirectoryRequest, Result};
+use crate::admin::{AccountSummary, Administration, DirectoryRequest, RequestRefusal, Result, parse};
 use crate::directory::Conflict;
 use crate::i18n;
 use crate::ui::prelude::*;
@@ -34,13 +33,13 @@ pub struct Candidate {
 
 impl Candidate {
     /// Returns `None` unless the latest report has such a conflict.
-    async fn find(admin: &AdminService, entry: &str, address: &str) -> Result<Option<Self>> {
+    async fn find(admin: &Administration, entry: &str, address: &str) -> Result<Option<Self>> {
         let is_wanted = |Conflict { kind, person }: &Conflict| {
             kind.is_resolvable() && person.entry == entry && person.address.as_deref() == Some(address)
         };
-        let conflicts = admin.directory_report().await?.unwrap_or_default().conflicts;
+        let conflicts = admin.directory().report().await?.unwrap_or_default().conflicts;
         let Some(conflict) = conflicts.into_iter().find(is_wanted) else { return Ok(None) };
-        let account = admin.account_summaries(conflict.person.account.as_slice()).await?.pop();
+        let account = admin.inspection().account_summaries(conflict.person.account.as_slice()).await?.pop();
         Ok(Some(Self { conflict, account }))
     }
 
@@ -57,8 +56,8 @@ impl Candidate {
     }
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     let entry = query("entry").unwrap_or_default();
     let address = query("address").unwrap_or_default();
     Ok(match Candidate::find(&admin, &entry, &address).await? {
@@ -71,14 +70,14 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/directory/link", protocol = HtmlForm)]
 async fn link_entry(entry: Input, address: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
+    admin.operator().require(ManageAccounts)?;
     let address = parse(address.text(), "address")?;
     start(&admin, DirectoryRequest::Link { entry: entry.text().to_owned(), address }).await
 }
 
 async fn summarize(form: LinkEntry) -> UiResult<ActionSummary> {
     let candidate = Candidate::find(&authorize().await?, form.entry.text(), form.address.text()).await?;
-    let candidate = candidate.ok_or_else(|| AdminRefusal::invalid("entry"))?;
+    let candidate = candidate.ok_or_else(|| RequestRefusal::invalid("entry"))?;
     Ok(action_summary(t!("console-directory-link"))
         .detail(t!("console-directory-link", "entry"), &candidate.conflict.person.dn)
         .detail(t!("console-directory-link", "account"), candidate.describe_account()))

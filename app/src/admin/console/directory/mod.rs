@@ -18,7 +18,7 @@ pub(super) use notices::health_problem;
 
 use super::components::{Columns, ConsolePage, EmptyState, Panel, SCRIPTS, Section};
 use super::{Frame, load};
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result};
 use crate::directory::{DirectoryStatus, Progress, Report, RunKind};
 use crate::ui::prelude::*;
 
@@ -36,10 +36,10 @@ pub(super) struct Directory {
 
 impl Directory {
     /// Returns `None` if the portal has no directory.
-    pub async fn load(admin: &AdminService) -> Result<Option<Self>> {
+    pub async fn load(admin: &Administration) -> Result<Option<Self>> {
         // The status comes first: once it shows that a run has ended, that run's report is stored.
-        let Some(status) = admin.directory_status().await? else { return Ok(None) };
-        Ok(Some(Self { status, report: admin.directory_report().await? }))
+        let Some(status) = admin.directory().status().await? else { return Ok(None) };
+        Ok(Some(Self { status, report: admin.directory().report().await? }))
     }
 
     /// Returns the run whose progress the page follows by reloading itself. A scheduled run counts only once it has
@@ -59,7 +59,7 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page)).merge(actions::routes()).merge(link::routes())
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let title = t!("console-directory");
     let Some(directory) = Directory::load(&admin).await? else {
         return Ok(Reply::page(title, SCRIPTS, not_connected_view(frame)));

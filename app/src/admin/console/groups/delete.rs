@@ -7,7 +7,7 @@ use crate::admin::console::components::{
     Banner, Confirmation, ConsolePage, Panel, PersonLink, SCRIPTS, group_url, url,
 };
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::{AccountSummary, AdminService, GroupDetails, GroupView, Result};
+use crate::admin::{AccountSummary, Administration, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
 use crate::users::AccountState;
 
@@ -20,8 +20,8 @@ pub fn routes() -> Routes {
         .with_summary(summarize)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let members = members_of(&admin, &details.name, "", None).await?.items;
     Ok(Reply::page(t!("console-delete-group"), SCRIPTS, view(frame, details, members)))
@@ -30,14 +30,14 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/groups/delete", protocol = HtmlForm)]
 async fn delete_group(group: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let name = admin.group(group.text()).await?.name;
-    let deleted = admin.delete_group(&name).await?;
+    admin.operator().require(ManageAccounts)?;
+    let name = admin.groups().get(group.text()).await?.name;
+    let deleted = admin.groups().delete(&name).await?;
     Ok(done(Page::AdminGroups, t!("console-group-deleted", name = deleted.name)))
 }
 
 async fn summarize(form: DeleteGroup) -> UiResult<ActionSummary> {
-    let group = authorize().await?.group(form.group.text()).await?.group;
+    let group = authorize().await?.groups().get(form.group.text()).await?.group;
     Ok(action_summary(t!("console-delete-group"))
         .detail(t!("console-group"), group.name)
         .detail(t!("console-group-members"), group.members)

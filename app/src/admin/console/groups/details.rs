@@ -8,7 +8,7 @@ use crate::admin::console::components::{
     Place, SCRIPTS, Search, Table, directory_badge, distinguished_name, quiet_link, url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AccountPage, AccountSummary, AdminService, GroupApplication, GroupDetails, GroupView, Result};
+use crate::admin::{AccountPage, AccountSummary, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
 use crate::users::AccountState;
 
@@ -25,7 +25,7 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let cursor = query("cursor");

@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use super::{explain_in_file, parents, requested_group};
 use crate::admin::console::components::{Banner, ConsolePage, FormPanel, SCRIPTS, group_url};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::{AdminRefusal, AdminService, GroupDetails, GroupFields, Result};
+use crate::admin::{AdminRefusal, Administration, GroupDetails, GroupFields, GroupRefusal, RequestRefusal, Result};
 use crate::ui::prelude::*;
 
 const NEW: Page = Page::AdminNewGroup;
@@ -21,19 +21,19 @@ pub fn routes() -> Routes {
         .with_summary(summarize_change)
 }
 
-async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-create-group"), SCRIPTS, new_view(frame)))
 }
 
-async fn load_edit(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_edit(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-edit-group"), SCRIPTS, edit_view(frame, requested_group(&admin).await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/groups/create", protocol = HtmlForm)]
 async fn create_group(name: Input, description: Input) -> UiResult {
-    let group = authorize().await?.create_group(&fields(&name, &description)).await?;
+    let group = authorize().await?.groups().create(&fields(&name, &description)).await?;
     Ok(done(Page::AdminGroup, t!("console-group-created", name = group.name)).for_id(&group.id))
 }
 
@@ -46,9 +46,9 @@ async fn summarize_create(form: CreateGroup) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/groups/change", protocol = HtmlForm)]
 async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let old = admin.group(id.text()).await?.name;
-    let group = admin.change_group(&old, &fields(&name, &description)).await?;
+    admin.operator().require(ManageAccounts)?;
+    let old = admin.groups().get(id.text()).await?.name;
+    let group = admin.groups().change(&old, &fields(&name, &description)).await?;
     let outcome = if group.name == old.as_str() {
         t!("console-group-saved", name = group.name)
     } else {
@@ -58,7 +58,7 @@ async fn change_group(id: Input, name: Input, description: Input) -> UiResult {
 }
 
 async fn summarize_change(form: ChangeGroup) -> UiResult<ActionSummary> {
-    let current = authorize().await?.group(form.id.text()).await?;
+    let current = authorize().await?.groups().get(form.id.text()).await?;
     Ok(action_summary(t!("console-edit-group"))
         .detail(t!("console-group"), current.name)
         .detail(t!("console-name"), form.name.text())
@@ -107,7 +107,10 @@ fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let value = frame.entered(form, name, current);
     let refused = matches!(
         frame.flash.refusal_as::<AdminRefusal>(),
-        Some(AdminRefusal::InvalidGroup(_) | AdminRefusal::GroupNameTaken(_) | AdminRefusal::GroupInFile(_))
+        Some(
+            AdminRefusal::Request(RequestRefusal::InvalidGroup(_))
+                | AdminRefusal::Group(GroupRefusal::NameTaken(_) | GroupRefusal::InFile(_))
+        )
     );
     let hint = t!("console-group-name-hint");
     view! { <TextField label=t!("console-name") name value hint refused autocomplete="off" /> }.into_any()
@@ -116,7 +119,8 @@ fn name_field(frame: &Frame, form: &str, current: &str) -> AnyView {
 fn description_field(frame: &Frame, form: &str, current: &str) -> AnyView {
     let name = field!(ChangeGroup.description);
     let value = frame.entered(form, name, current);
-    let refused = frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::invalid(name));
+    let refused =
+        frame.flash.refusal_as::<AdminRefusal>() == Some(AdminRefusal::Request(RequestRefusal::invalid(name)));
     let label = t!("console-group-description", "optional");
     view! { <TextField label name value refused maxlength=200 autocomplete="off" presence=Presence::Optional /> }
         .into_any()

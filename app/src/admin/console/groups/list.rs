@@ -7,7 +7,7 @@ use crate::admin::console::components::{
     paged_table, requested_offset, url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminService, GroupView, Result};
+use crate::admin::{Administration, GroupView, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminGroups;
@@ -19,10 +19,10 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let search = query("search").unwrap_or_default();
     let offset = requested_offset();
-    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().await?, &search, offset)))
+    Ok(Reply::page(t!("console-groups"), SCRIPTS, view(frame, admin.groups().list().await?, &search, offset)))
 }
 
 /// Shows the groups that match `search`, without the first `offset` of them.

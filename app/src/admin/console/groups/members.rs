@@ -7,7 +7,7 @@ use crate::admin::console::components::{
     ConsolePage, Filters, Hidden, Panel, PersonPicker, SCRIPTS, Search, find_people, group_url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AccountPage, AccountSummary, AdminService, GroupDetails, Result};
+use crate::admin::{AccountPage, AccountSummary, Administration, GroupDetails, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminAddMembers;
@@ -16,8 +16,8 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     let details = requested_group(&admin).await?;
     let search = query("search").unwrap_or_default();
     let people = find_people(&admin, &search).await?;

@@ -12,7 +12,7 @@ use postern_core::model::GroupName;
 
 use super::components::{ApplicationLink, Item, Items, NavLink, group_url};
 use crate::admin::console::requested_id;
-use crate::admin::{AccountPage, AccountQuery, AdminService, GroupApplication, GroupDetails, GroupView, Result};
+use crate::admin::{AccountPage, AccountQuery, Administration, GroupApplication, GroupDetails, GroupView, Result};
 use crate::ui::prelude::*;
 use crate::users::AccountOrder;
 
@@ -21,13 +21,13 @@ pub fn routes() -> Routes {
 }
 
 /// Returns the group that the URL of the page names.
-async fn requested_group(admin: &AdminService) -> Result<GroupDetails> {
-    admin.group(&requested_id()).await
+async fn requested_group(admin: &Administration) -> Result<GroupDetails> {
+    Ok(admin.groups().get(&requested_id()).await?)
 }
 
 /// Returns a page of the members of a group, by name.
 async fn members_of(
-    admin: &AdminService,
+    admin: &Administration,
     group: &GroupName,
     search: &str,
     cursor: Option<String>,
@@ -38,7 +38,7 @@ async fn members_of(
         sort: Some(AccountOrder::Name.name().to_owned()),
         ..AccountQuery::default()
     };
-    admin.accounts(&filter, cursor).await
+    Ok(admin.inspection().accounts(&filter, cursor).await?)
 }
 
 /// Returns the breadcrumb of a page that changes a group.

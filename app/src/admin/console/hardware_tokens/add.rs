@@ -5,7 +5,7 @@ use postern_core::model::Permission::ManageAccounts;
 use crate::admin::console::components::{ConsolePage, FileField, FormPanel, SCRIPTS, Select};
 use crate::admin::console::refusal::invalid_field;
 use crate::admin::console::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load};
-use crate::admin::{AdminRefusal, AdminService, Result};
+use crate::admin::{Administration, HardwareTokenRefusal, Result};
 use crate::hardware_tokens::{SeedEncoding, SeedFields, SeedFile};
 use crate::import::FileProblem;
 use crate::ui::prelude::*;
@@ -25,13 +25,13 @@ pub fn routes() -> Routes {
         .form::<Add>(NEW, &echoed)
 }
 
-async fn load_import(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_import(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-import-tokens"), SCRIPTS, import_view(frame)))
 }
 
-async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_new(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-add-token"), SCRIPTS, new_view(frame)))
 }
 
@@ -39,14 +39,14 @@ async fn load_new(admin: AdminService, frame: Frame) -> Result<Reply> {
 async fn import(file: Input, password: Input) -> UiResult {
     let file = file.text().to_owned().into();
     let password = password.text().to_owned().into();
-    Ok(done(LIST, authorize().await?.import_tokens(file, password).await?.describe(IMPORT_SUMMARY_LIMIT)))
+    Ok(done(LIST, authorize().await?.hardware_tokens().import(file, password).await?.describe(IMPORT_SUMMARY_LIMIT)))
 }
 
 /// `kind` is `hotp`, or `totp-` and the period.
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/add", protocol = HtmlForm)]
 async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm: Input, digits: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
+    admin.operator().require(ManageAccounts)?;
     let encoding = if encoding.text() == "hex" { SeedEncoding::Hex } else { SeedEncoding::Base32 };
     let mut kind = kind.text().split('-');
     let fields = SeedFields {
@@ -58,12 +58,13 @@ async fn add(serial: Input, seed: Input, encoding: Input, kind: Input, algorithm
         period: kind.next(),
         counter: None,
     };
-    let token =
-        fields.validate_with(invalid_field).map_err(|reason| AdminRefusal::from(vec![FileProblem::new("", reason)]))?;
+    let token = fields
+        .validate_with(invalid_field)
+        .map_err(|reason| HardwareTokenRefusal::from(vec![FileProblem::new("", reason)]))?;
     let serial = token.serial.clone();
-    let report = admin.add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
+    let report = admin.hardware_tokens().add_tokens(SeedFile { tokens: vec![token], ..SeedFile::default() }).await?;
     if !report.skipped.is_empty() {
-        return Err(AdminRefusal::from(report.skipped).into());
+        return Err(HardwareTokenRefusal::from(report.skipped).into());
     }
     let outcome = if report.imported == 0 {
         t!("console-add-token", "known", serial = serial)

@@ -7,7 +7,9 @@ use crate::admin::console::components::{
     ConsolePage, EmptyState, Filters, Form, Panel, PersonPicker, SCRIPTS, Search, Select, find_people,
 };
 use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, load};
-use crate::admin::{AccountPage, AdminRefusal, AdminService, InventoryToken, Result, TokenFilter};
+use crate::admin::{
+    AccountPage, Administration, HardwareTokenRefusal, InventoryToken, RequestRefusal, Result, TokenFilter,
+};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminAssignToken;
@@ -28,14 +30,15 @@ pub fn routes() -> Routes {
         .with_summary(summarize)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(SupportAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
     let given = |field, parameter| frame.entered(Assign::PATH, field, &query(parameter).unwrap_or_default());
     let serial = given(field!(Assign.serial), "id");
     let person = given(field!(Assign.account), "person");
     let search = query("search");
     let people = find_people(&admin, search.as_deref().unwrap_or(&person)).await?;
-    let tokens = admin.find_tokens(&TokenFilter { is_assigned: Some(false), ..TokenFilter::default() }, None).await?;
+    let tokens =
+        admin.hardware_tokens().find(&TokenFilter { is_assigned: Some(false), ..TokenFilter::default() }, None).await?;
     let choices = Choices { tokens, serial, search: search.unwrap_or_default(), people };
     Ok(Reply::page(t!("console-assign-token"), SCRIPTS, view(frame, choices)))
 }
@@ -43,16 +46,16 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/assign", protocol = HtmlForm)]
 async fn assign(serial: Input, account: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(SupportAccounts)?;
-    let person = admin.account(&account.optional().ok_or(AdminRefusal::NobodyChosen)?).await?;
-    let serial = serial.optional().ok_or_else(|| AdminRefusal::invalid("serial"))?;
-    admin.assign_free_token(serial, &person.id).await?;
+    admin.operator().require(SupportAccounts)?;
+    let person = admin.inspection().account(&account.optional().ok_or(HardwareTokenRefusal::NobodyChosen)?).await?;
+    let serial = serial.optional().ok_or_else(|| RequestRefusal::invalid("serial"))?;
+    admin.hardware_tokens().assign_free(serial, &person.id).await?;
     let name = person.name();
     Ok(done(Page::AdminHardwareTokens, t!("console-assign-token", "done", serial = serial, name = name)))
 }
 
 async fn summarize(form: Assign) -> UiResult<ActionSummary> {
-    let account = authorize().await?.account(&form.account.text()).await?;
+    let account = authorize().await?.inspection().account(&form.account.text()).await?;
     Ok(action_summary(t!("console-assign-token"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), describe_account(&account)))

@@ -8,7 +8,7 @@ use crate::admin::console::components::{
     url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminService, InventoryToken, Result, TokenFilter};
+use crate::admin::{Administration, InventoryToken, Result, TokenFilter};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminHardwareTokens;
@@ -17,12 +17,12 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let is_assigned = query("assigned").filter(|value| !value.is_empty()).map(|value| value != "no");
     let filter = TokenFilter { search: query("search").unwrap_or_default(), is_assigned };
     let cursor = query("cursor");
     let is_first_page = cursor.is_none();
-    let tokens = admin.find_tokens(&filter, cursor).await?;
+    let tokens = admin.hardware_tokens().find(&filter, cursor).await?;
     Ok(Reply::page(t!("console-hardware-tokens"), SCRIPTS, view(frame, &filter, tokens, is_first_page)))
 }
 

@@ -6,7 +6,7 @@ use crate::admin::console::components::{Banner, Confirmation, ConsolePage, Perso
 use crate::admin::console::{
     Frame, action_summary, authorize, describe_account, done, load, requested_id, require_to_change,
 };
-use crate::admin::{AdminService, Result, TokenAssignee};
+use crate::admin::{Administration, Result, TokenAssignee};
 use crate::ui::prelude::*;
 
 const LIST: Page = Page::AdminHardwareTokens;
@@ -23,17 +23,17 @@ pub fn routes() -> Routes {
         .with_summary(summarize_delete)
 }
 
-async fn load_take_back(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(SupportAccounts)?;
-    let token = admin.hardware_token(&requested_id()).await?;
+async fn load_take_back(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    let token = admin.hardware_tokens().get(&requested_id()).await?;
     let Some(assignee) = token.assignee else { return Ok(show_in_list(&token.serial)) };
     require_to_change(&admin, assignee.has_role, SupportAccounts)?;
     Ok(Reply::page(t!("console-take-back-token", "submit"), SCRIPTS, take_back_view(frame, token.serial, assignee)))
 }
 
-async fn load_delete(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
-    let token = admin.hardware_token(&requested_id()).await?;
+async fn load_delete(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
+    let token = admin.hardware_tokens().get(&requested_id()).await?;
     if token.assignee.is_some() {
         return Ok(show_in_list(&token.serial));
     }
@@ -49,15 +49,15 @@ fn show_in_list(serial: &str) -> Reply {
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/unassign", protocol = HtmlForm)]
 async fn take_back(serial: Input, account: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(SupportAccounts)?;
-    let person = admin.account(&account.text()).await?;
-    admin.take_back_token(serial.text(), &person.id).await?;
+    admin.operator().require(SupportAccounts)?;
+    let person = admin.inspection().account(&account.text()).await?;
+    admin.hardware_tokens().take_back(serial.text(), &person.id).await?;
     let name = person.name();
     Ok(done(LIST, t!("console-take-back-token", "done", serial = serial.text(), name = name)))
 }
 
 async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
-    let account = authorize().await?.account(&form.account.text()).await?;
+    let account = authorize().await?.inspection().account(&form.account.text()).await?;
     Ok(action_summary(t!("console-take-back-token", "submit"))
         .detail(t!("console-token-serial"), form.serial.text())
         .detail(t!("console-person"), describe_account(&account))
@@ -66,7 +66,7 @@ async fn summarize_take_back(form: TakeBack) -> UiResult<ActionSummary> {
 
 #[server(prefix = "/forms", endpoint = "admin/hardware-tokens/delete", protocol = HtmlForm)]
 async fn delete_token(serial: Input) -> UiResult {
-    authorize().await?.delete_hardware_token(serial.text()).await?;
+    authorize().await?.hardware_tokens().delete(serial.text()).await?;
     Ok(done(LIST, t!("console-delete-token", "done", serial = serial.text())))
 }
 

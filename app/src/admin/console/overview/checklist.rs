@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 
 #[server(prefix = "/forms", endpoint = "admin/hide-checklist", protocol = HtmlForm)]
 async fn hide_checklist() -> UiResult {
-    authorize().await?.hide_checklist().await?;
+    authorize().await?.overview().hide_checklist().await?;
     Ok(done(Page::Admin, t!("console-checklist-hidden")))
 }
 

@@ -4,10 +4,10 @@ use postern_core::model::Permission;
 use postern_core::rules::level;
 
 use super::chart;
+use crate::admin::Overview;
 use crate::admin::console::Frame;
 use crate::admin::console::audit::Category;
 use crate::admin::console::components::{EmptyState, Panel, Share, ShareBar, url};
-use crate::admin::overview::Overview;
 use crate::audit::DailyCounts;
 use crate::i18n;
 use crate::ui::prelude::*;

@@ -17,10 +17,8 @@ use super::components::{ConsolePage, SCRIPTS};
 use super::directory::Directory;
 use super::health::Health;
 use super::{Frame, load};
-use crate::admin::email::RejectedInvitations;
-use crate::admin::overview::Overview;
 use crate::admin::status_api::{BackupStatus, Process};
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Overview, RejectedInvitations, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::Admin;
@@ -41,11 +39,11 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page)).merge(checklist::routes())
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let process = expect_context::<Arc<dyn Process>>();
     let report = Report {
-        overview: admin.overview().await?,
-        rejected: admin.rejected_invitations().await?,
+        overview: admin.overview().load().await?,
+        rejected: admin.inspection().rejected_invitations().await?,
         health: Health::load(&admin, process.as_ref()).await?,
         store_memory: process.store_memory().await,
         backups: process.backup_status().await,

@@ -9,9 +9,9 @@ use super::bulk_texts;
 use super::list_query::ListQuery;
 use crate::admin::console::components::{Confirmation, ConsolePage, EmptyState, Panel, SCRIPTS, Section, Select};
 use crate::admin::console::{Frame, authorize, load, query_string};
-use crate::admin::operation::parse;
 use crate::admin::{
-    AdminRefusal, AdminService, BulkAction, BulkEntry, BulkPreview, GroupView, Result, Selection, UseCaseError,
+    AdminError, AdminRefusal, Administration, BulkAction, BulkEntry, BulkPreview, GroupView, RequestRefusal, Result,
+    Selection, parse,
 };
 use crate::i18n;
 use crate::ui::prelude::*;
@@ -33,10 +33,10 @@ pub struct Proposal {
     pub query: String,
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let list_query = ListQuery::parse(&query_string());
     let proposal = match propose(&admin, &list_query).await {
-        Err(step_up @ UseCaseError::Refused(AdminRefusal::Shared(Refusal::StepUp { .. }))) => return Err(step_up),
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() => return Err(refusal.into()),
         proposal => frame.or_show(proposal)?.flatten(),
     };
     let (title, content) = match proposal {
@@ -47,7 +47,7 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
 }
 
 /// Returns `None` if nobody is selected.
-async fn propose(admin: &AdminService, list_query: &ListQuery) -> Result<Option<Proposal>> {
+async fn propose(admin: &Administration, list_query: &ListQuery) -> Result<Option<Proposal>> {
     let Some(action) = query("action") else { return Ok(None) };
     let action = parse_action(&action)?;
     let group = parse_group(action, &query("to").unwrap_or_default())?;
@@ -58,16 +58,19 @@ async fn propose(admin: &AdminService, list_query: &ListQuery) -> Result<Option<
         let people = form_urlencoded::parse(query.as_bytes()).filter(|(name, _)| name == "person");
         Selection::People(people.map(|(_, id)| parse(&id, "person")).collect::<Result<_, _>>()?)
     };
-    let preview = admin.preview_bulk_action(action, group.as_ref(), selection).await?;
-    let groups = if action.needs_group() && group.is_none() { admin.groups().await? } else { Vec::new() };
+    let preview = admin.people().preview_bulk_action(action, group.as_ref(), selection).await?;
+    let groups = if action.needs_group() && group.is_none() { admin.groups().list().await? } else { Vec::new() };
     Ok((!preview.entries.is_empty()).then(|| Proposal { action, group, groups, preview, query: query_string() }))
 }
 
 fn parse_action(name: &str) -> Result<BulkAction, AdminRefusal> {
-    BulkAction::ALL.into_iter().find(|action| action.name() == name).ok_or_else(|| AdminRefusal::invalid("action"))
+    BulkAction::ALL
+        .into_iter()
+        .find(|action| action.name() == name)
+        .ok_or_else(|| AdminRefusal::Request(RequestRefusal::invalid("action")))
 }
 
-fn parse_group(action: BulkAction, name: &str) -> Result<Option<GroupName>, AdminRefusal> {
+fn parse_group(action: BulkAction, name: &str) -> Result<Option<GroupName>, RequestRefusal> {
     (action.needs_group() && !name.is_empty()).then(|| parse(name, "to")).transpose()
 }
 
@@ -86,19 +89,19 @@ async fn change_people(
     match apply(&admin, action.text(), to.text(), &person).await {
         Ok(report) => Ok(bulk_result::show(&report, &ListQuery::parse(&query), next.text())),
         // The page asks for the step-up, and keeps the selection.
-        Err(UseCaseError::Refused(AdminRefusal::Shared(Refusal::StepUp { .. }))) if !query.is_empty() => {
+        Err(AdminError::Refused(refusal)) if refusal.is_step_up() && !query.is_empty() => {
             Ok(Reply::redirect(PAGE).with_query(&query))
         }
-        Err(UseCaseError::Refused(refusal)) if !query.is_empty() => Ok(Reply::flash(refusal, PAGE).with_query(&query)),
+        Err(AdminError::Refused(refusal)) if !query.is_empty() => Ok(Reply::flash(refusal, PAGE).with_query(&query)),
         Err(error) => Err(error.into()),
     }
 }
 
-async fn apply(admin: &AdminService, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
+async fn apply(admin: &Administration, action: &str, group: &str, people: &[String]) -> Result<BulkReport> {
     let action = parse_action(action)?;
     let group = parse_group(action, group)?;
     let people: Vec<UserId> = people.iter().map(|id| parse(id, "person")).collect::<Result<_, _>>()?;
-    let results = admin.apply_bulk_action(action, group.as_ref(), &people).await?;
+    let results = admin.people().apply_bulk_action(action, group.as_ref(), &people).await?;
     Ok(BulkReport { action, group: group.map(String::from).unwrap_or_default(), results })
 }
 

@@ -6,7 +6,7 @@ use super::bulk_texts;
 use super::list_query::ListQuery;
 use crate::admin::console::components::{Column, ConsolePage, Panel, PersonLink, Place, SCRIPTS, Status, Table};
 use crate::admin::console::{Frame, load, query_string};
-use crate::admin::{AdminService, BulkAction, BulkEntry, BulkResults, Result};
+use crate::admin::{Administration, BulkAction, BulkEntry, BulkResults, Result};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 
@@ -31,12 +31,12 @@ pub fn show(report: &BulkReport, list_query: &ListQuery, next: &str) -> Reply {
     Reply::flash(FlashMessage::custom(report), PAGE).with_query(query.trim_start_matches('?'))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let list_query = ListQuery::parse(&query_string());
     let Some(BulkReport { action, group, results }) = frame.flash.get() else {
         return Ok(Reply::redirect_to(&list_query.back_url()));
     };
-    let entries = admin.name_bulk_results(results).await?;
+    let entries = admin.people().name_bulk_results(results).await?;
     let next = query("cursor").map(|cursor| next_url(&list_query, action, &group, &cursor));
     let view = view(frame, action, &group, entries, onward_links(&list_query, next));
     Ok(Reply::page(bulk_texts::label(action), SCRIPTS, view))

@@ -9,7 +9,7 @@ use http::request::Parts;
 
 use super::list_query::ListQuery;
 use crate::admin::console::download::download;
-use crate::admin::{AdminService, Authorizer};
+use crate::admin::{Administration, Authorizer};
 use crate::ui::path::Page;
 use crate::ui::{Routes, Site};
 
@@ -23,8 +23,8 @@ pub fn routes(authorizer: &Authorizer) -> Routes {
 async fn export(authorizer: Authorizer, State(site): State<Site>, request: Parts) -> Response {
     let query = ListQuery::parse(request.uri.query().unwrap_or_default());
     let page = query.url(Page::AdminPeople, &[]);
-    let file = |admin: AdminService| async move {
-        let body = Body::from_stream(admin.export_people(&query.to_account_query()).await?);
+    let file = |admin: Administration| async move {
+        let body = Body::from_stream(admin.people().export(&query.to_account_query()).await?);
         let headers =
             [(CONTENT_TYPE, "text/csv; charset=utf-8"), (CONTENT_DISPOSITION, "attachment; filename=\"people.csv\"")];
         Ok((headers, body).into_response())

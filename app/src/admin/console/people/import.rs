@@ -10,10 +10,9 @@ use crate::admin::console::components::{
     Table, Tags,
 };
 use crate::admin::console::{Frame, IMPORT_SUMMARY_LIMIT, authorize, done, load};
-use crate::admin::invitees::parse_groups;
-use crate::admin::views::first_entries;
 use crate::admin::{
-    AdminRefusal, AdminService, GroupView, ImportPreview, InvitationReport, PlannedInvitation, Result, UseCaseError,
+    AdminError, AdminRefusal, Administration, GroupView, ImportPreview, InvitationRefusal, InvitationReport,
+    PlannedInvitation, Result, first_entries, parse_groups,
 };
 use crate::i18n;
 use crate::ui::prelude::*;
@@ -33,9 +32,9 @@ pub fn routes() -> Routes {
         .upload_form::<Import>(PAGE, &[field!(Import.groups)])
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(SupportAccounts)?;
-    Ok(Reply::page(t!("console-import"), SCRIPTS, view(frame, admin.groups().await?)))
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    Ok(Reply::page(t!("console-import"), SCRIPTS, view(frame, admin.groups().list().await?)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/invitations/preview", protocol = HtmlForm)]
@@ -49,18 +48,19 @@ async fn preview(file: Input, #[server(default)] groups: Vec<String>) -> UiResul
 async fn import(file: Input, digest: Input, #[server(default)] groups: Vec<String>) -> UiResult {
     let admin = authorize().await?;
     let groups = parse_groups(&groups.join(","), &[])?;
-    let refusal = match admin.import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
-        Ok(report) => {
-            return Ok(done(Page::AdminPeople, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
-        }
-        Err(UseCaseError::Refused(refusal @ AdminRefusal::ChangedSincePreview)) => refusal,
-        Err(error) => return Err(error.into()),
-    };
+    let refusal =
+        match admin.invitations().import_as_previewed(file.text(), &groups, i18n::current(), digest.text()).await {
+            Ok(report) => {
+                return Ok(done(Page::AdminPeople, report.describe(IMPORT_SUMMARY_LIMIT)).with_query("status=invited"));
+            }
+            Err(AdminError::Refused(refusal @ InvitationRefusal::ChangedSincePreview)) => AdminRefusal::from(refusal),
+            Err(error) => return Err(error.into()),
+        };
     show_preview(&admin, file.text(), &groups, refusal.into()).await
 }
 
-async fn show_preview(admin: &AdminService, file: &str, groups: &[GroupName], flash: FlashMessage) -> UiResult {
-    let preview = admin.preview_import(file, groups, i18n::current()).await?;
+async fn show_preview(admin: &Administration, file: &str, groups: &[GroupName], flash: FlashMessage) -> UiResult {
+    let preview = admin.invitations().preview_import(file, groups, i18n::current()).await?;
     let mut hidden = vec![(field!(Import.file), file.to_owned()), (field!(Import.digest), preview.digest.clone())];
     hidden.extend(groups.iter().map(|name| (field!(Import.groups), name.to_string())));
     let show = move |_, frame| async move {

@@ -5,8 +5,7 @@ use postern_core::model::{Language, Refusal};
 
 use crate::admin::console::components::{Columns, ConsolePage, FormPanel, GroupPicker, SCRIPTS, Section, Select};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::invitees::InviteeFields;
-use crate::admin::{AdminRefusal, AdminService, GroupView, Result};
+use crate::admin::{AdminRefusal, Administration, GroupView, InvitationRefusal, InviteeFields, RequestRefusal, Result};
 use crate::i18n;
 use crate::ui::prelude::*;
 
@@ -23,9 +22,9 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page)).form::<Invite>(PAGE, &echoed).with_summary(summarize)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(SupportAccounts)?;
-    let groups = admin.groups().await?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(SupportAccounts)?;
+    let groups = admin.groups().list().await?;
     Ok(Reply::page(t!("console-invite-person"), SCRIPTS, view(frame, groups)))
 }
 
@@ -45,7 +44,7 @@ async fn invite(
         groups: Some(groups.join(",")),
         language: Some(language.text().to_owned()),
     };
-    let invitation = admin.invite(fields.parse(&[], i18n::current())?).await?;
+    let invitation = admin.invitations().invite(fields.parse(&[], i18n::current())?).await?;
     let mut lines = vec![t!("admin-invited", address = invitation.address.address)];
     lines.extend(invitation.created_groups.iter().map(|group| t!("admin-group-created", name = group.as_str())));
     Ok(done(Page::AdminPeople, lines.join("\n")).with_query("status=invited&sort=newest"))
@@ -85,9 +84,11 @@ pub fn view(frame: Frame, groups: Vec<GroupView>) -> AnyView {
 /// Returns whether the form was refused because of a field.
 fn is_refused(frame: &Frame, name: &str) -> bool {
     match frame.flash.refusal_as() {
-        Some(AdminRefusal::Invalid(field)) => field == name,
-        Some(AdminRefusal::UserNameTaken) => name == field!(Invite.username),
-        Some(AdminRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved)) => name == field!(Invite.address),
+        Some(AdminRefusal::Request(RequestRefusal::Invalid(field))) => field == name,
+        Some(AdminRefusal::Invitation(InvitationRefusal::UserNameTaken)) => name == field!(Invite.username),
+        Some(AdminRefusal::Request(RequestRefusal::Shared(Refusal::AddressTaken | Refusal::AddressReserved))) => {
+            name == field!(Invite.address)
+        }
         _ => false,
     }
 }

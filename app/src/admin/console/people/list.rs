@@ -13,7 +13,7 @@ use crate::admin::console::components::{
 };
 use crate::admin::console::email::LastEmailStatus;
 use crate::admin::console::{Frame, load, query_string};
-use crate::admin::{AdminService, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
+use crate::admin::{Administration, EmailStatus, GroupView, ListedPerson, PeopleList, Result};
 use crate::i18n::{self, time};
 use crate::ui::prelude::*;
 use crate::users::{AccountOrder, AccountSort, AccountState};
@@ -27,11 +27,11 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
     let list_query = ListQuery::parse(&query_string());
-    let list = admin.list_people(&list_query.to_account_query(), query("cursor")).await;
+    let list = admin.people().list(&list_query.to_account_query(), query("cursor")).await;
     let list = frame.or_show(list)?.unwrap_or_default();
-    let groups = admin.groups().await?;
+    let groups = admin.groups().list().await?;
     let view = view(frame, &list_query, &list, &groups, query("select").is_some());
     Ok(Reply::page(t!("console-people"), SCRIPTS, view))
 }

@@ -4,8 +4,7 @@ use postern_core::model::Permission::ManageAccounts;
 
 use crate::admin::console::components::{ConsolePage, FormPanel, SCRIPTS};
 use crate::admin::console::{Frame, action_summary, authorize, done, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result, parse};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminReleaseAddress;
@@ -17,14 +16,14 @@ pub fn routes() -> Routes {
         .with_summary(summarize)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     Ok(Reply::page(t!("console-release"), SCRIPTS, view(frame)))
 }
 
 #[server(prefix = "/forms", endpoint = "admin/release-address", protocol = HtmlForm)]
 async fn release(address: Input) -> UiResult {
-    authorize().await?.release_address(&parse(address.text(), "address")?).await?;
+    authorize().await?.accounts().release_address(&parse(address.text(), "address")?).await?;
     Ok(done(Page::AdminInvite, t!("console-release", "done", address = address.text().trim())))
 }
 

@@ -41,7 +41,7 @@ pub fn samples(samples: &mut Samples, frame: &dyn Fn(Page, Role) -> Frame) {
     add("-invite", Page::AdminInvite, admin, &|frame| invite::view(frame, groups()));
     add("-release", Page::AdminReleaseAddress, admin, &release::view);
     add("-import-refused", Page::AdminImport, admin, &|frame| {
-        let flash = AdminRefusal::from(vec![FileProblem::new("7", invalid("address"))]).into();
+        let flash = AdminRefusal::Invitation(vec![FileProblem::new("7", invalid("address"))].into()).into();
         import::view(Frame { flash, ..frame }, groups())
     });
     add("-import-preview", Page::AdminImport, admin, &|frame| {

@@ -5,9 +5,7 @@ use postern_core::model::Permission::{self, ManageAccounts, ManageRoles, Support
 use super::context::{PersonContext, changed, factor_name, summarize};
 use crate::admin::console::components::{NavLink, url};
 use crate::admin::console::{authorize, done, require_to_change};
-use crate::admin::operation::parse;
-use crate::admin::reminders::Reminder;
-use crate::admin::{AccountView, AdminService, DisabledBy, Reason, Result, SignInMethod};
+use crate::admin::{AccountView, Administration, DisabledBy, Reason, Reminder, Result, SignInMethod, parse};
 use crate::ui::prelude::*;
 use crate::users::AccountState;
 
@@ -192,26 +190,27 @@ impl PersonAction {
     }
 
     /// Takes the action for the person whom `id` names.
-    async fn run(self, admin: &AdminService, id: &str, account: &AccountView, item: &str) -> Result<()> {
+    async fn run(self, admin: &Administration, id: &str, account: &AccountView, item: &str) -> Result<()> {
         let address = || parse(&account.address.address, "address");
         match self {
-            Self::Unblock => admin.unblock(&id).await,
-            Self::RemindOfFactor => admin.remind(&id, &Reminder::SECOND_FACTOR).await,
-            Self::RemindOfPasskey => admin.remind(&id, &Reminder::PASSKEY).await,
-            Self::SendInvitation | Self::ResendInvitation => admin.resend_invitation(&address()?).await.map(drop),
-            Self::InviteAgain => admin.invite_again(&id).await.map(drop),
-            Self::RevokeInvitation => admin.revoke_invitation(&address()?).await,
-            Self::RemoveFactor => admin.remove_factor(&id, parse(item, "factor")?).await,
-            Self::ResetFactors => admin.reset_factors(&id).await,
-            Self::SignOutDevice => admin.sign_out_device(&id, parse(item, "device")?).await,
-            Self::EndSessions => admin.end_all_sessions(&id).await,
-            Self::RevokeRole => admin.revoke_role(&id).await,
-            Self::Disable => admin.disable(&id).await,
-            Self::Enable => admin.enable(&id).await,
-            Self::ConfirmAddress => admin.set_address(&id, &parse(item, "address")?).await,
-            Self::Unlink => admin.unlink_from_directory(&id).await,
-            Self::Delete => admin.delete_account(&id).await,
+            Self::Unblock => admin.accounts().unblock(&id).await?,
+            Self::RemindOfFactor => admin.email().remind(&id, &Reminder::SECOND_FACTOR).await?,
+            Self::RemindOfPasskey => admin.email().remind(&id, &Reminder::PASSKEY).await?,
+            Self::SendInvitation | Self::ResendInvitation => admin.invitations().resend(&address()?).await.map(drop)?,
+            Self::InviteAgain => admin.invitations().invite_again(&id).await.map(drop)?,
+            Self::RevokeInvitation => admin.invitations().revoke(&address()?).await?,
+            Self::RemoveFactor => admin.accounts().remove_factor(&id, parse(item, "factor")?).await?,
+            Self::ResetFactors => admin.accounts().reset_factors(&id).await?,
+            Self::SignOutDevice => admin.accounts().sign_out_device(&id, parse(item, "device")?).await?,
+            Self::EndSessions => admin.accounts().end_all_sessions(&id).await?,
+            Self::RevokeRole => admin.accounts().revoke_role(&id).await?,
+            Self::Disable => admin.accounts().disable(&id).await?,
+            Self::Enable => admin.accounts().enable(&id).await?,
+            Self::ConfirmAddress => admin.accounts().set_address(&id, &parse(item, "address")?).await?,
+            Self::Unlink => admin.directory().unlink(&id).await?,
+            Self::Delete => admin.accounts().delete(&id).await?,
         }
+        Ok(())
     }
 
     /// Says what the action has done. `account` is from before it.
@@ -253,8 +252,8 @@ fn describe_item(account: &AccountView, id: &str) -> Option<String> {
 pub async fn change_person(id: Input, action: Input, item: Input) -> UiResult {
     let admin = authorize().await?;
     let action = PersonAction::parse(action.text()).ok_or(UiError::BadRequest)?;
-    admin.require(action.permission())?;
-    let account = admin.account(&id.text()).await?;
+    admin.operator().require(action.permission())?;
+    let account = admin.inspection().account(&id.text()).await?;
     require_to_change(&admin, account.role.is_some(), action.permission())?;
     action.run(&admin, id.text(), &account, item.text()).await?;
     let report = action.report(&account, item.text());

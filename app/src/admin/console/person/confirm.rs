@@ -5,7 +5,7 @@ use super::context::{PersonContext, Subpage, factor_name, is_key, is_recovery_co
 use super::directory::with_punycode;
 use crate::admin::console::components::{Banner, Bullets, Confirmation, Panel, names_in_sentence};
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminRefusal, AdminService, DisabledBy, FactorView, Result};
+use crate::admin::{AccountRefusal, Administration, DisabledBy, FactorView, RequestRefusal, Result};
 use crate::directory::LinkStatus;
 use crate::ui::prelude::*;
 use crate::users::AccountState;
@@ -19,9 +19,9 @@ pub fn routes() -> Routes {
     Routes::new().page(PAGE, || load(PAGE, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let action = query("action").as_deref().and_then(PersonAction::parse);
-    let action = action.ok_or_else(|| AdminRefusal::invalid("action"))?;
+    let action = action.ok_or_else(|| RequestRefusal::invalid("action"))?;
     let context = PersonContext::load_to_change(&admin, frame, action.permission()).await?;
     Ok(match view(&context, action, &query("item").unwrap_or_default()) {
         Some(subpage) => subpage.into_reply(),
@@ -61,7 +61,7 @@ fn deletion_obstacle(context: &PersonContext) -> Subpage {
     let href = context.back();
     let content = view! {
         <Panel is_narrow=true is_padded=true>
-            <Banner tone=Tone::Warning>{AdminRefusal::StillInDirectory.message()}</Banner>
+            <Banner tone=Tone::Warning>{AccountRefusal::StillInDirectory.message()}</Banner>
             <div class="actions">{disable}<ButtonLink label=t!("console-cancel") href kind=Kind::Outlined /></div>
         </Panel>
     };

@@ -7,9 +7,10 @@ use postern_core::model::{DisplayAddress, Permission};
 
 use crate::admin::console::components::{ConsolePage, NavLink, SCRIPTS, person_url, url};
 use crate::admin::console::{Frame, action_summary, authorize, describe_account, done, require_to_change};
-use crate::admin::person::Person;
 use crate::admin::status_api::Process;
-use crate::admin::{AccountView, AdminRefusal, AdminService, DisabledBy, FactorView, Reason, Result};
+use crate::admin::{
+    AccountView, AdminRefusal, Administration, DisabledBy, FactorView, Person, Reason, RequestRefusal, Result,
+};
 use crate::directory::LinkView;
 use crate::ui::prelude::*;
 
@@ -20,14 +21,14 @@ pub struct PersonContext {
 
 impl PersonContext {
     /// Loads the person whom the parameter `id` names.
-    pub async fn load(admin: &AdminService, frame: Frame) -> Result<Self> {
-        let id = query("id").ok_or(AdminRefusal::NoAccount)?;
+    pub async fn load(admin: &Administration, frame: Frame) -> Result<Self> {
+        let id = query("id").ok_or(RequestRefusal::NoAccount)?;
         let mail_failure = expect_context::<Arc<dyn Process>>().mail_failure();
-        Ok(Self { frame, person: admin.person(&id, mail_failure).await? })
+        Ok(Self { frame, person: admin.diagnosis().person(&id, mail_failure).await? })
     }
 
     /// Like [`Self::load`], for a page with a form that needs this permission.
-    pub async fn load_to_change(admin: &AdminService, frame: Frame, permission: Permission) -> Result<Self> {
+    pub async fn load_to_change(admin: &Administration, frame: Frame, permission: Permission) -> Result<Self> {
         let context = Self::load(admin, frame).await?;
         require_to_change(admin, context.account().role.is_some(), permission)?;
         Ok(context)
@@ -142,6 +143,6 @@ pub fn changed(account: &AccountView, text: String) -> Reply {
 
 /// Describes a change to the person with this id for a step-up.
 pub async fn summarize(id: &Input, action: String) -> UiResult<(ActionSummary, AccountView)> {
-    let account = authorize().await?.account(&id.text()).await?;
+    let account = authorize().await?.inspection().account(&id.text()).await?;
     Ok((action_summary(action).detail(t!("console-person"), describe_account(&account)), account))
 }

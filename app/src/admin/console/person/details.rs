@@ -5,8 +5,7 @@ use postern_core::model::Permission::{ManageAccounts, SupportAccounts};
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::admin::console::components::{FormPanel, Panel};
 use crate::admin::console::{Frame, authorize, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminRefusal, AdminService, Result};
+use crate::admin::{AccountRefusal, Administration, Result, parse};
 use crate::ui::prelude::*;
 use crate::users::AccountState;
 
@@ -21,7 +20,7 @@ pub fn routes() -> Routes {
         .with_summary(summarize_address)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -38,7 +37,7 @@ fn synced_name(context: &PersonContext) -> AnyView {
     view! {
         <Panel is_narrow=true is_padded=true>
             <Facts><Fact name=t!("console-name")><bdi>{name}</bdi></Fact></Facts>
-            <p class="hint">{AdminRefusal::NameFromDirectory.message()}</p>
+            <p class="hint">{AccountRefusal::NameFromDirectory.message()}</p>
         </Panel>
     }
     .into_any()
@@ -82,8 +81,8 @@ fn address_form(context: &PersonContext) -> AnyView {
 #[server(prefix = "/forms", endpoint = "admin/person/name", protocol = HtmlForm)]
 async fn set_name(id: Input, name: Input) -> UiResult {
     let admin = authorize().await?;
-    let before = admin.account(&id.text()).await?;
-    admin.set_display_name(&id.text(), name.text().trim()).await?;
+    let before = admin.inspection().account(&id.text()).await?;
+    admin.accounts().set_display_name(&id.text(), name.text().trim()).await?;
     let report = match name.optional() {
         Some(name) => t!("console-person-set-name", "done", name = name),
         None => t!("console-person-set-name", "removed"),
@@ -99,9 +98,9 @@ async fn summarize_name(form: SetName) -> UiResult<ActionSummary> {
 #[server(prefix = "/forms", endpoint = "admin/person/address", protocol = HtmlForm)]
 async fn set_address(id: Input, address: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let before = admin.account(&id.text()).await?;
-    admin.set_address(&id.text(), &parse(address.text(), "address")?).await?;
+    admin.operator().require(ManageAccounts)?;
+    let before = admin.inspection().account(&id.text()).await?;
+    admin.accounts().set_address(&id.text(), &parse(address.text(), "address")?).await?;
     let report = t!("console-person-set-address", "done", name = before.name(), address = address.text().trim());
     Ok(changed(&before, report))
 }

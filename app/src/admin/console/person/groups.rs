@@ -6,8 +6,7 @@ use postern_core::model::Permission::ManageAccounts;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::admin::console::components::{FormPanel, GroupPicker};
 use crate::admin::console::{Frame, authorize, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminRefusal, AdminService, GroupView, Result};
+use crate::admin::{Administration, GroupView, RequestRefusal, Result, parse};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonGroups;
@@ -19,9 +18,9 @@ pub fn routes() -> Routes {
         .with_summary(summarize_groups)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let context = PersonContext::load_to_change(&admin, frame, ManageAccounts).await?;
-    let groups = admin.groups().await?;
+    let groups = admin.groups().list().await?;
     Ok(view(&context, groups).into_reply())
 }
 
@@ -53,11 +52,11 @@ async fn set_groups(
     #[server(default)] shown: Vec<String>,
 ) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let account = admin.account(&id.text()).await?;
+    admin.operator().require(ManageAccounts)?;
+    let account = admin.inspection().account(&id.text()).await?;
     let join = difference(&group, &shown)?;
     let leave = difference(&shown, &group)?;
-    admin.change_groups(&id.text(), &join, &leave).await?;
+    admin.groups().change_memberships(&id.text(), &join, &leave).await?;
     let name = account.name();
     let report = match (join.is_empty(), leave.is_empty()) {
         (true, true) => t!("console-person-set-groups", "unchanged", name = name),
@@ -84,7 +83,7 @@ async fn summarize_groups(form: SetGroups) -> UiResult<ActionSummary> {
 }
 
 /// Returns the groups that are not among `others`.
-fn difference(names: &[String], others: &[String]) -> Result<Vec<GroupName>, AdminRefusal> {
+fn difference(names: &[String], others: &[String]) -> Result<Vec<GroupName>, RequestRefusal> {
     names.iter().filter(|name| !others.contains(name)).map(|name| parse(name, "group")).collect()
 }
 

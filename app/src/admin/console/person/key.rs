@@ -5,7 +5,7 @@ use postern_core::model::Permission::SupportAccounts;
 use super::context::{PersonContext, Subpage, changed, is_key, summarize};
 use crate::admin::console::components::FormPanel;
 use crate::admin::console::{Frame, authorize, load};
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result};
 use crate::ui::prelude::*;
 
 const PAGE: Page = Page::AdminPersonKey;
@@ -25,7 +25,7 @@ pub fn offers_approval(context: &PersonContext) -> bool {
         && keys.any(|key| key.needs_approval || key.suspended || (has_role && !key.confirmed_for_role))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     Ok(view(&context).into_reply())
 }
@@ -53,8 +53,8 @@ pub fn view(context: &PersonContext) -> Subpage {
 #[server(prefix = "/forms", endpoint = "admin/person/approve-key", protocol = HtmlForm)]
 async fn approve_person_key(id: Input, fingerprint: Input) -> UiResult {
     let admin = authorize().await?;
-    let account = admin.account(&id.text()).await?;
-    admin.approve_key(&id.text(), fingerprint.text().trim()).await?;
+    let account = admin.inspection().account(&id.text()).await?;
+    admin.accounts().approve_key(&id.text(), fingerprint.text().trim()).await?;
     Ok(changed(&account, t!("console-person-approve-key", "done", name = account.name())))
 }
 

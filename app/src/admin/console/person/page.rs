@@ -12,7 +12,7 @@ use crate::admin::console::components::{
 };
 use crate::admin::console::email::last_email_section;
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result};
 use crate::i18n::{self, SLOT};
 use crate::ui::factor::FactorCatalog;
 use crate::ui::prelude::*;
@@ -31,7 +31,7 @@ pub enum Tab {
     Activity,
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     if query("id").is_none() {
         return Ok(Reply::redirect(Page::AdminPeople));
     }
@@ -45,9 +45,9 @@ async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
     Ok(Reply::page(context.name(), SCRIPTS, view(&context, tab, &catalog())))
 }
 
-async fn check_url(admin: &AdminService, context: &mut PersonContext) -> Result<CheckedUrl> {
+async fn check_url(admin: &Administration, context: &mut PersonContext) -> Result<CheckedUrl> {
     let Some(url) = query("url").filter(|url| !url.trim().is_empty()) else { return Ok(CheckedUrl::default()) };
-    let verdict = admin.check_access(&context.account().id, &url).await;
+    let verdict = admin.diagnosis().check_access(&context.account().id, &url).await;
     Ok(CheckedUrl { url, verdict: context.frame.or_show(verdict)? })
 }
 

@@ -6,8 +6,7 @@ use postern_core::rules::limits::RECOVERY_LINK_LIFETIME;
 use super::context::{PersonContext, Subpage, factor_name, summarize};
 use crate::admin::console::components::{Banner, Checkbox, Confirmation, CopyValue, Panel};
 use crate::admin::console::{Frame, authorize, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result, parse};
 use crate::ui::prelude::*;
 use crate::users::AccountState;
 
@@ -26,7 +25,7 @@ pub fn is_offered(context: &PersonContext) -> bool {
     can_be_locked_out && !person.is_operator && context.may(SupportAccounts)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let context = PersonContext::load_to_change(&admin, frame, SupportAccounts).await?;
     if is_offered(&context) {
         return Ok(view(&context).into_reply());
@@ -66,12 +65,14 @@ pub fn view(context: &PersonContext) -> Subpage {
 #[server(prefix = "/forms", endpoint = "admin/person/recover", protocol = HtmlForm)]
 async fn recover(id: Input, #[server(default)] lost: Vec<String>) -> UiResult {
     let admin = authorize().await?;
-    admin.require(SupportAccounts)?;
+    admin.operator().require(SupportAccounts)?;
     // Nothing may fail between issuing the link and showing it.
-    let context =
-        PersonContext { frame: Frame::load(&admin, PAGE).await?, person: admin.person(&id.text(), None).await? };
+    let context = PersonContext {
+        frame: Frame::load(&admin, PAGE).await?,
+        person: admin.diagnosis().person(&id.text(), None).await?,
+    };
     let ids = lost.iter().filter(|id| !id.is_empty()).map(|id| parse(id, "factor")).collect::<Result<Vec<_>, _>>()?;
-    let link = admin.recover(&id.text(), &ids).await?;
+    let link = admin.accounts().recover(&id.text(), &ids).await?;
     Ok(link_view(&context, link.url.expose().clone(), &lost).into_reply())
 }
 

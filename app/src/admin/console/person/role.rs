@@ -6,8 +6,7 @@ use postern_core::model::Role;
 use super::context::{PersonContext, Subpage, changed, summarize};
 use crate::admin::console::components::{Fieldset, FormPanel, RadioCard};
 use crate::admin::console::{Frame, authorize, load};
-use crate::admin::operation::parse;
-use crate::admin::{AdminService, Result};
+use crate::admin::{Administration, Result, parse};
 use crate::i18n;
 use crate::ui::prelude::*;
 
@@ -20,7 +19,7 @@ pub fn routes() -> Routes {
         .with_summary(summarize_role)
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
     let context = PersonContext::load_to_change(&admin, frame, ManageRoles).await?;
     Ok(view(&context).into_reply())
 }
@@ -65,10 +64,10 @@ pub fn role_label(context: &PersonContext) -> String {
 #[server(prefix = "/forms", endpoint = "admin/person/role", protocol = HtmlForm)]
 async fn grant_role(id: Input, role: Input, fingerprint: Input) -> UiResult {
     let admin = authorize().await?;
-    admin.require(ManageRoles)?;
-    let account = admin.account(&id.text()).await?;
+    admin.operator().require(ManageRoles)?;
+    let account = admin.inspection().account(&id.text()).await?;
     let role = parse(role.text(), "role")?;
-    admin.grant_role(&id.text(), role, fingerprint.optional()).await?;
+    admin.accounts().grant_role(&id.text(), role, fingerprint.optional()).await?;
     let report = t!("console-person-grant-role", "done", name = account.name(), role = i18n::role(role));
     Ok(changed(&account, report))
 }

@@ -10,9 +10,9 @@ use super::page::{self, Tab};
 use super::{confirm, details, groups, key, recovery, role};
 use crate::admin::console::Frame;
 use crate::admin::console::samples::link;
-use crate::admin::diagnosis::Findings;
-use crate::admin::person::Person;
-use crate::admin::{AccountView, AdminTokenView, DisabledBy, FactorView, GroupView, Reason, SignInMethod};
+use crate::admin::{
+    AccountView, AdminTokenView, DisabledBy, FactorView, Findings, GroupView, Person, Reason, SignInMethod,
+};
 use crate::applications::{AccessVerdict, ApplicationAccess};
 use crate::directory::{LinkStatus, LinkView};
 use crate::oidc::Device;

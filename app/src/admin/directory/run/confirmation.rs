@@ -3,7 +3,9 @@
 use postern_core::engine::InternalError;
 
 use super::{DirectoryRequest, DirectoryRun};
-use crate::admin::error::{Result, UseCaseError};
+use crate::admin::directory::error::Result;
+use crate::admin::directory::service::DirectoryService;
+use crate::admin::error::AdminError;
 use crate::audit::Action;
 use crate::directory::plan::Plan;
 
@@ -27,8 +29,8 @@ impl DirectoryRun {
         }
         match self.commit_confirmation(plan.waiting.len()).await {
             Ok(()) => Ok(Confirmation::Valid),
-            Err(UseCaseError::Refused(_)) => Ok(Confirmation::Outdated),
-            Err(UseCaseError::InternalError(error)) => Err(error),
+            Err(AdminError::Refused(_)) => Ok(Confirmation::Outdated),
+            Err(AdminError::InternalError(error)) => Err(error),
         }
     }
 
@@ -48,12 +50,12 @@ impl DirectoryRun {
     }
 
     async fn commit_confirmation(&self, changes: usize) -> Result<()> {
-        let operator = &self.operator;
-        let mut tx = operator.backend.begin();
+        let DirectoryService { operator, backend, audit, .. } = &self.service;
+        let mut tx = backend.begin();
         loop {
             operator.authorise_again(&mut tx).await?;
             self.active.stage_confirmation(&mut tx).await?;
-            operator.audit.stage(&mut tx, operator.event(Action::DirectoryConfirmed).detail(changes))?;
+            audit.stage(&mut tx, operator.event(Action::DirectoryConfirmed).detail(changes))?;
             if tx.commit().await?.is_done() {
                 return Ok(());
             }

@@ -4,19 +4,21 @@ mod background;
 mod confirmation;
 mod planning;
 
+use std::sync::Arc;
+
 use postern_core::engine::InternalError;
 use postern_core::model::EmailAddress;
 use postern_core::model::Permission::ManageAccounts;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-use crate::admin::error::{AdminRefusal, Result};
-use crate::admin::service::AdminService;
+use self::confirmation::Confirmation;
+use super::error::{DirectoryRefusal, Result};
+use super::service::DirectoryService;
 use crate::directory::plan::{Entries, Plan};
 use crate::directory::{
     ActiveRun, EntryProblem, EntryProblemKind, Failure, Hold, Outcome, Progress, Report, Run, RunKind,
 };
-use confirmation::Confirmation;
 
 /// What an operator wants of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,51 +60,48 @@ pub struct RunResult {
 /// A run that has begun, and keeps others out. It borrows nothing, so it can be finished in a task of its own.
 #[must_use = "a run does nothing until it is finished"]
 pub struct DirectoryRun {
-    /// Acts as whoever has asked for the run, and is recorded for their decisions.
-    operator: AdminService,
-    /// Acts as the directory, and is recorded for the changes.
-    source: AdminService,
+    service: DirectoryService,
     request: DirectoryRequest,
     active: ActiveRun,
 }
 
-impl AdminService {
+impl DirectoryService {
     /// Begins a run.
     ///
     /// # Errors
-    /// `NoDirectory`, or `DirectoryBusy` during another run. Fails if the operator may not manage accounts, or may not
+    /// `NotConfigured`, or `Busy` during another run. Fails if the operator may not manage accounts, or may not
     /// change the account that is to be linked.
-    pub async fn begin_directory_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
-        self.require(ManageAccounts)?;
-        self.directory.settings().ok_or(AdminRefusal::NoDirectory)?;
+    pub async fn begin_run(&self, request: DirectoryRequest) -> Result<DirectoryRun> {
+        self.operator.require(ManageAccounts)?;
+        self.directory.settings().ok_or(DirectoryRefusal::NotConfigured)?;
         if let DirectoryRequest::Link { address, .. } = &request
             && let Some(found) = self.repository.find_by_address(address, self.backend.now()).await?
         {
-            self.check_may_link(&found.user)?;
+            self.as_operator.check_may_link(&found.user)?;
         }
-        let active = self.directory.begin(request.kind(), self.actor().name.clone()).await?;
-        Ok(self.directory_run(request, active.ok_or(AdminRefusal::DirectoryBusy)?))
+        let active = self.directory.begin(request.kind(), self.operator.actor().name.clone()).await?;
+        Ok(DirectoryRun { service: self.clone(), request, active: active.ok_or(DirectoryRefusal::Busy)? })
     }
 
     /// Begins and finishes a run.
     ///
     /// # Errors
-    /// As [`Self::begin_directory_run`] and [`DirectoryRun::finish`].
-    pub async fn run_directory(&self, request: DirectoryRequest) -> Result<RunResult> {
-        Ok(self.begin_directory_run(request).await?.finish().await?)
+    /// As [`Self::begin_run`] and [`DirectoryRun::finish`].
+    pub async fn run(&self, request: DirectoryRequest) -> Result<RunResult> {
+        Ok(self.begin_run(request).await?.finish().await?)
     }
 
     /// Does the scheduled run if `ldap.every` has passed since the last one of any instance, and none is in progress.
     ///
     /// # Errors
     /// As [`DirectoryRun::finish`].
-    pub async fn run_directory_if_due(&self) -> Result<Option<RunResult>, InternalError> {
+    pub async fn run_if_due(&self) -> Result<Option<RunResult>, InternalError> {
         let Some(active) = self.directory.begin(RunKind::Scheduled, None).await? else { return Ok(None) };
-        self.as_directory().directory_run(DirectoryRequest::Sync, active).finish().await.map(Some)
-    }
 
-    fn directory_run(&self, request: DirectoryRequest, active: ActiveRun) -> DirectoryRun {
-        DirectoryRun { operator: self.clone(), source: self.as_directory(), request, active }
+        // Nobody has asked for this run, so the directory is its operator too.
+        let operator = self.as_directory.operator.clone();
+        let service = Self { operator, as_operator: Arc::clone(&self.as_directory), ..self.clone() };
+        DirectoryRun { service, request: DirectoryRequest::Sync, active }.finish().await.map(Some)
     }
 }
 
@@ -128,7 +127,7 @@ impl DirectoryRun {
             run.fail(Failure::Store);
             None
         });
-        let run = self.active.end(run, report.as_ref(), self.operator.is_command_line()).await?;
+        let run = self.active.end(run, report.as_ref(), self.service.operator.is_command_line()).await?;
         log(&run);
         Ok(RunResult { run, report })
     }
@@ -148,7 +147,7 @@ impl DirectoryRun {
             return Ok(None);
         }
         let entries = Entries::new(entries);
-        let catalog = self.source.registry.refresh().await?;
+        let catalog = self.service.registry.refresh().await?;
         let accounts = self.known_accounts(catalog.groups()).await?;
         let mut plan = self.plan(&entries, &accounts, catalog.groups()).await?;
         let is_preview = self.request == DirectoryRequest::Preview;
@@ -165,7 +164,7 @@ impl DirectoryRun {
             plan.confirm();
         }
         if !plan.hold.is_some_and(Hold::holds_everything) {
-            self.source.create_mapped_groups(&plan.new_groups).await?;
+            self.service.as_directory.create_mapped_groups(&plan.new_groups).await?;
         }
         self.apply(plan).await?;
         Ok(match confirmation {
@@ -188,7 +187,7 @@ impl DirectoryRun {
         let invites = self.active.settings().invites;
         self.active.progress.send_modify(|progress| progress.total = Some(plan.changes.len()));
         for change in std::mem::take(&mut plan.changes) {
-            let actor = if change.is_resolution { &self.operator } else { &self.source };
+            let actor = if change.is_resolution { &self.service.as_operator } else { &self.service.as_directory };
             match actor.apply_directory_change(&change, invites).await? {
                 None => plan.changes.push(change),
                 Some(kind) => plan.problems.push(EntryProblem { kind, person: change.person() }),

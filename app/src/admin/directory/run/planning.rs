@@ -11,7 +11,7 @@ impl DirectoryRun {
     /// Returns what a plan needs to know about all accounts. It comes from the list of people, so that a run without
     /// changes loads no account. Each change is checked against the account itself when it is applied.
     pub(super) async fn known_accounts(&self, groups: &Groups) -> Result<Vec<KnownAccount>, InternalError> {
-        self.source.people.check_complete().await?;
+        self.service.people.check_complete().await?;
         let mut accounts = Vec::new();
         let add = |id, row: &PersonRow| {
             accounts.push(KnownAccount {
@@ -25,7 +25,7 @@ impl DirectoryRun {
                 entry: row.entry.as_ref().map(|entry| entry.with_groups(groups.names(&entry.groups))),
             });
         };
-        self.source.people.for_each(add).await?;
+        self.service.people.for_each(add).await?;
         Ok(accounts)
     }
 
@@ -36,7 +36,7 @@ impl DirectoryRun {
         accounts: &'a [KnownAccount],
         groups: &Groups,
     ) -> Result<Plan<'a>, InternalError> {
-        let reserved = self.source.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
+        let reserved = self.service.repository.in_use(&plan::unclaimed_addresses(entries, accounts)).await?;
         let mapped_groups = self.active.settings().groups.iter().map(|mapping| &mapping.name);
         let situation = Situation {
             accounts,
@@ -45,7 +45,7 @@ impl DirectoryRun {
             // Once all accounts are unlinked, the directory may be another one.
             is_first_run: self.active.is_first || accounts.iter().all(|account| account.entry.is_none()),
             resolution: self.resolution(),
-            now: self.source.backend.now(),
+            now: self.service.backend.now(),
         };
         Ok(plan::plan(entries, &situation))
     }

@@ -1,6 +1,6 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_app::admin::{AdminRefusal, AuditQuery};
+use postern_app::admin::{AuditQuery, RequestRefusal};
 use postern_app::gate::UseCaseError;
 use postern_core::model::Role;
 use serde_json::json;
@@ -17,34 +17,34 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
     for role in [Role::Administrator, Role::HelpDesk, Role::Auditor] {
         let app = portal().await;
         member(&app, CAROL, &[]).await;
-        app.portal.admin.create_group(&named("staff")).await.done();
+        app.portal.admin.groups().create(&named("staff")).await.done();
         add(&app, json!({})).await.done();
         let admin = operator(&app, ADA, role).await.0.as_operator().await.expect("an operator");
         let stricter = fields(json!({ "level": 2 }));
-        admin.groups().await.done();
-        admin.applications().await.done();
-        admin.application("Wiki").await.done();
-        admin.preview_change("Wiki", &stricter).await.done();
+        admin.groups().list().await.done();
+        admin.applications().list().await.done();
+        admin.applications().get("Wiki").await.done();
+        admin.applications().preview_change("Wiki", &stricter).await.done();
 
         let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
         let staff = group("staff");
         let results = [
-            admin.create_group(&named("it")).await.map(drop),
-            admin.change_group(&staff, &named("Staff")).await.map(drop),
-            admin.add_to_group(&CAROL, &staff).await.map(drop),
-            admin.remove_from_group(&CAROL, &staff).await,
-            admin.delete_group(&staff).await.map(drop),
-            admin.register_application(&forge).await.map(drop),
-            admin.replace_application_secret("Forge").await.map(drop),
-            admin.remove_previous_secret("Forge").await,
-            admin.change_application("Wiki", &stricter).await.map(drop),
-            admin.remove_application("Wiki").await,
+            admin.groups().create(&named("it")).await.map(drop),
+            admin.groups().change(&staff, &named("Staff")).await.map(drop),
+            admin.groups().add_member(&CAROL, &staff).await.map(drop),
+            admin.groups().remove_member(&CAROL, &staff).await,
+            admin.groups().delete(&staff).await.map(drop),
+            admin.applications().register(&forge).await.map(drop),
+            admin.applications().replace_secret("Forge").await.map(drop),
+            admin.applications().remove_previous_secret("Forge").await,
+            admin.applications().change("Wiki", &stricter).await.map(drop),
+            admin.applications().remove("Wiki").await,
         ];
         for (index, result) in results.into_iter().enumerate() {
             if role == Role::Administrator {
                 result.done();
             } else {
-                assert_eq!(result.refusal(), AdminRefusal::Forbidden, "{role:?}, change {index}");
+                assert_eq!(result.refusal(), RequestRefusal::Forbidden.into(), "{role:?}, change {index}");
             }
         }
     }
@@ -58,7 +58,7 @@ async fn every_change_is_audited_unless_it_changes_nothing() {
         app.advance(SECOND);
         change_wiki(&app, json!({ "level": 2 })).await.done();
     }
-    app.portal.admin.remove_application("Wiki").await.done();
+    app.portal.admin.applications().remove("Wiki").await.done();
     let expected = ["application.registered wiki", "application.changed wiki", "application.removed wiki"];
     assert_eq!(audited(&app, "application").await, expected);
 }
@@ -120,7 +120,7 @@ async fn audit_log_finds_a_stored_application_by_its_name_and_by_its_host() {
     add(&app, json!({})).await.done();
     for (text, count) in [("Wiki", 1), ("wiki.example.org", 1), ("notes.example.org", 0)] {
         let query = AuditQuery { application: Some(text.to_owned()), ..AuditQuery::default() };
-        assert_eq!(app.portal.admin.audit_events(&query, None).await.done().items.len(), count, "{text}");
+        assert_eq!(app.portal.admin.audit().events(&query, None).await.done().items.len(), count, "{text}");
     }
 }
 
@@ -133,7 +133,7 @@ async fn audit_log_follows_an_application_through_a_rename_and_tells_it_from_the
     change_wiki(&app, json!({ "name": "Archive", "hosts": ["wiki.example.org", "old.example.org"] })).await.done();
     let new = add(&app, json!({ "hosts": ["new.example.org"] })).await.done().id;
     let opened = AuditQuery { action: Some("application.opened".to_owned()), ..AuditQuery::default() };
-    let count = async |query| app.portal.admin.audit_events(&query, None).await.done().items.len();
+    let count = async |query| app.portal.admin.audit().events(&query, None).await.done().items.len();
     for (text, expected) in [(&*old, 1), ("archive", 1), ("old.example.org", 1), (&*new, 0), ("new.example.org", 0)] {
         assert_eq!(
             count(AuditQuery { application: Some(text.to_owned()), ..opened.clone() }).await,
@@ -144,6 +144,6 @@ async fn audit_log_follows_an_application_through_a_rename_and_tells_it_from_the
     for (text, expected) in [("ARCH", 1), ("old.ex", 1), ("new.ex", 0)] {
         assert_eq!(count(AuditQuery { search: Some(text.to_owned()), ..opened.clone() }).await, expected, "{text}");
     }
-    app.portal.admin.remove_application(&old).await.done();
+    app.portal.admin.applications().remove(&old).await.done();
     assert_eq!(count(AuditQuery { application: Some(old), ..opened }).await, 1);
 }

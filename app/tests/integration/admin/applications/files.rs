@@ -1,6 +1,6 @@
 //! Applications of the configuration files, beside stored ones.
 
-use postern_app::admin::{AdminRefusal, ConnectionKind};
+use postern_app::admin::{ApplicationRefusal, ConnectionKind};
 use postern_app::applications::{Declarations, HostProblem, ReloadError, Source, Warning};
 use serde_json::json;
 
@@ -15,7 +15,7 @@ async fn applications_of_files_are_in_the_same_list_and_read_only() {
     declare(&app, file(&[("notes.example.org", "everyone")]).gate, &[Client { id: "forge", level: 1, who: None }])
         .await;
     add(&app, json!({})).await.done();
-    let list = admin.applications().await.done();
+    let list = admin.applications().list().await.done();
     let list: Vec<_> = list.iter().map(|it| (it.name.as_str(), it.connection, it.source)).collect();
     let expected = [
         ("forge", ConnectionKind::OpenId, Source::ConfigFile),
@@ -24,9 +24,9 @@ async fn applications_of_files_are_in_the_same_list_and_read_only() {
     ];
     assert_eq!(list, expected);
     for name in ["forge", "notes.example.org"] {
-        let changed = admin.change_application(name, &fields(json!({ "level": 2 }))).await;
-        assert_eq!(changed.refusal(), AdminRefusal::ApplicationReadOnly);
-        assert_eq!(admin.remove_application(name).await.refusal(), AdminRefusal::ApplicationReadOnly);
+        let changed = admin.applications().change(name, &fields(json!({ "level": 2 }))).await;
+        assert_eq!(changed.refusal(), ApplicationRefusal::ReadOnly);
+        assert_eq!(admin.applications().remove(name).await.refusal(), ApplicationRefusal::ReadOnly);
     }
 }
 
@@ -59,9 +59,9 @@ async fn stored_host_that_a_file_covers_at_a_start_admits_nobody() {
     assert!(open(&carol, "https://wiki.example.org/assets").await.is_err());
     assert_eq!(open(&carol, "https://notes.example.org/").await, ADMITTED);
     let warning = Warning::Host { host: "wiki.example.org".to_owned(), problem: HostProblem::InRulesFile };
-    assert_eq!(admin.application("Wiki").await.done().application.warnings, [warning]);
+    assert_eq!(admin.applications().get("Wiki").await.done().application.warnings, [warning]);
 
-    admin.remove_application("Wiki").await.done();
+    admin.applications().remove("Wiki").await.done();
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
 }
 

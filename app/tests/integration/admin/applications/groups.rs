@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::{GroupRefusal, RequestRefusal};
 use postern_app::gate::UseCaseError;
 use postern_app::users::tables;
 use postern_core::port::{Key, Store as _};
@@ -19,20 +19,20 @@ use crate::harness::{ResultExt, TestApp, after};
 
 /// Returns each group's name and its number of members.
 async fn groups(app: &TestApp) -> Vec<(String, usize)> {
-    app.portal.admin.groups().await.done().into_iter().map(|group| (group.name, group.members)).collect()
+    app.portal.admin.groups().list().await.done().into_iter().map(|group| (group.name, group.members)).collect()
 }
 
 #[tokio::test]
 async fn name_keeps_its_case_and_is_unique_without_it() {
     let app = portal().await;
     let admin = &app.portal.admin;
-    admin.create_group(&named("GrafanaAdmin")).await.done();
-    admin.create_group(&named("staff")).await.done();
-    let taken = AdminRefusal::GroupNameTaken(group("GrafanaAdmin"));
-    assert_eq!(admin.create_group(&named("grafanaadmin")).await.refusal(), taken);
-    assert_eq!(admin.change_group(&group("staff"), &named("GRAFANAADMIN")).await.refusal(), taken);
+    admin.groups().create(&named("GrafanaAdmin")).await.done();
+    admin.groups().create(&named("staff")).await.done();
+    let taken = GroupRefusal::NameTaken(group("GrafanaAdmin"));
+    assert_eq!(admin.groups().create(&named("grafanaadmin")).await.refusal(), taken);
+    assert_eq!(admin.groups().change(&group("staff"), &named("GRAFANAADMIN")).await.refusal(), taken);
     member(&app, CAROL, &["grafanaadmin"]).await;
-    admin.change_group(&group("staff"), &named("Staff")).await.done();
+    admin.groups().change(&group("staff"), &named("Staff")).await.done();
     assert_eq!(groups(&app).await, [("GrafanaAdmin".to_owned(), 1), ("Staff".to_owned(), 0)]);
 }
 
@@ -41,17 +41,23 @@ async fn adding_a_member_reports_that_it_created_the_group_and_removing_one_crea
     let app = portal().await;
     let admin = &app.portal.admin;
     member(&app, CAROL, &[]).await;
-    assert!(admin.add_to_group(&CAROL, &group("staff")).await.done());
-    assert!(!admin.add_to_group(&CAROL, &group("staff")).await.done());
-    assert_eq!(admin.remove_from_group(&CAROL, &group("staf")).await.refusal(), AdminRefusal::NoGroup(group("staf")));
-    assert_eq!(admin.add_to_group(&"nobody@example.org", &group("it")).await.refusal(), AdminRefusal::NoAccount);
+    assert!(admin.groups().add_member(&CAROL, &group("staff")).await.done());
+    assert!(!admin.groups().add_member(&CAROL, &group("staff")).await.done());
+    assert_eq!(
+        admin.groups().remove_member(&CAROL, &group("staf")).await.refusal(),
+        GroupRefusal::NotFound(group("staf"))
+    );
+    assert_eq!(
+        admin.groups().add_member(&"nobody@example.org", &group("it")).await.refusal(),
+        RequestRefusal::NoAccount.into()
+    );
     assert_eq!(groups(&app).await, [("staff".to_owned(), 1)]);
 }
 
 #[tokio::test]
 async fn application_cannot_name_an_unknown_group() {
     let app = portal().await;
-    let unknown = AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") };
+    let unknown = RequestRefusal::UnknownGroup { field: "who".into(), name: group("staf") }.into();
     assert_eq!(add(&app, json!({ "who": ["group:staf"] })).await.refusal(), unknown);
     add(&app, json!({})).await.done();
     let in_path = json!({ "paths": [{ "path": "/admin", "who": ["group:staf"] }] });
@@ -66,12 +72,12 @@ async fn group_cannot_be_deleted_while_an_application_or_a_path_rule_uses_it() {
     member(&app, CAROL, &["staff", "it"]).await;
     add(&app, json!({ "who": ["group:staff"], "paths": [{ "path": "/admin", "who": ["group:it"] }] })).await.done();
     for name in ["staff", "it"] {
-        assert_eq!(admin.delete_group(&group(name)).await.refusal(), AdminRefusal::GroupInUse(vec!["Wiki".to_owned()]));
+        assert_eq!(admin.groups().delete(&group(name)).await.refusal(), GroupRefusal::InUse(vec!["Wiki".to_owned()]));
     }
     change_wiki(&app, json!({ "paths": [] })).await.done();
-    admin.delete_group(&group("it")).await.done();
-    admin.remove_application("Wiki").await.done();
-    admin.delete_group(&group("staff")).await.done();
+    admin.groups().delete(&group("it")).await.done();
+    admin.applications().remove("Wiki").await.done();
+    admin.groups().delete(&group("staff")).await.done();
     assert!(groups(&app).await.is_empty());
 }
 
@@ -80,19 +86,19 @@ async fn name_in_a_rules_file_is_neither_given_up_nor_given_by_a_rename() {
     let app = with_file(TestApp::open().await, &[("a.example.org", "group:staff"), ("b.example.org", "group:finance")]);
     let admin = &app.portal.admin;
     member(&app, CAROL, &["staff", "interns"]).await;
-    let in_file = |name| AdminRefusal::GroupInFile(group(name));
-    assert_eq!(admin.delete_group(&group("staff")).await.refusal(), in_file("staff"));
-    assert_eq!(admin.change_group(&group("staff"), &named("employees")).await.refusal(), in_file("staff"));
-    assert_eq!(admin.change_group(&group("interns"), &named("Finance")).await.refusal(), in_file("finance"));
+    let in_file = |name| GroupRefusal::InFile(group(name));
+    assert_eq!(admin.groups().delete(&group("staff")).await.refusal(), in_file("staff"));
+    assert_eq!(admin.groups().change(&group("staff"), &named("employees")).await.refusal(), in_file("staff"));
+    assert_eq!(admin.groups().change(&group("interns"), &named("Finance")).await.refusal(), in_file("finance"));
 }
 
 #[tokio::test]
 async fn group_of_an_application_in_the_configuration_file_cannot_be_renamed() {
     let app = TestApp::open().await;
     register(&app, &[Client { id: "forge", level: 1, who: Some("group:staff") }]).await;
-    app.portal.admin.create_group(&named("staff")).await.done();
-    let renamed = app.portal.admin.change_group(&group("staff"), &named("employees")).await;
-    assert_eq!(renamed.refusal(), AdminRefusal::GroupInFile(group("staff")));
+    app.portal.admin.groups().create(&named("staff")).await.done();
+    let renamed = app.portal.admin.groups().change(&group("staff"), &named("employees")).await;
+    assert_eq!(renamed.refusal(), GroupRefusal::InFile(group("staff")));
 }
 
 #[tokio::test]
@@ -102,11 +108,14 @@ async fn renamed_group_keeps_its_members_and_applications() {
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
     let pass = pass(&carol, WIKI).await.expect("a gate cookie");
-    admin.change_group(&group("staff"), &named("Employees")).await.done();
+    admin.groups().change(&group("staff"), &named("Employees")).await.done();
 
     let identity = check(&app, "GET", WIKI, &[&pass]).await.expect("admitted");
     assert_eq!(identity.groups.into_iter().map(String::from).collect::<Vec<_>>(), ["Employees"]);
-    assert_eq!(admin.application("Wiki").await.done().application.settings.who.expect("a list"), ["group:Employees"]);
+    assert_eq!(
+        admin.applications().get("Wiki").await.done().application.settings.who.expect("a list"),
+        ["group:Employees"]
+    );
     let dan = member(&app, "dan@example.org", &["staff"]).await;
     assert_eq!(open(&dan, WIKI).await, NOT_LISTED, "the old name now belongs to another group");
 }
@@ -116,13 +125,13 @@ async fn group_that_is_deleted_and_created_again_has_no_members() {
     let app = portal().await;
     let admin = &app.portal.admin;
     let carol = member(&app, CAROL, &["staff"]).await;
-    admin.delete_group(&group("staff")).await.done();
-    admin.create_group(&named("staff")).await.done();
+    admin.groups().delete(&group("staff")).await.done();
+    admin.groups().create(&named("staff")).await.done();
     add(&app, json!({ "who": ["group:staff"] })).await.done();
     assert_eq!(groups(&app).await, [("staff".to_owned(), 0)]);
-    assert!(admin.account(&CAROL).await.done().groups.is_empty());
+    assert!(admin.inspection().account(&CAROL).await.done().groups.is_empty());
     assert_eq!(open(&carol, WIKI).await, NOT_LISTED);
-    admin.add_to_group(&CAROL, &group("staff")).await.done();
+    admin.groups().add_member(&CAROL, &group("staff")).await.done();
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
 }
 
@@ -133,9 +142,9 @@ async fn deleting_a_group_and_using_it_at_once_never_both_succeed() {
         let app = portal().await;
         let other = with_file(app.second_instance().await, &[]);
         let staff = group("staff");
-        app.portal.admin.create_group(&named("staff")).await.done();
+        app.portal.admin.groups().create(&named("staff")).await.done();
         let (deleted, used) = tokio::join!(
-            after(delay, app.portal.admin.delete_group(&staff)),
+            after(delay, async { app.portal.admin.groups().delete(&staff).await }),
             after(40 - delay, add(&other, json!({ "who": ["group:staff"] }))),
         );
         outcomes.insert((deleted.is_ok(), used.is_ok()));
@@ -148,18 +157,18 @@ async fn every_change_to_a_group_is_audited_unless_it_changes_nothing() {
     let app = portal().await;
     let admin = &app.portal.admin;
     member(&app, CAROL, &[]).await;
-    admin.create_group(&named("staff")).await.done();
+    admin.groups().create(&named("staff")).await.done();
     app.advance(SECOND);
-    admin.remove_from_group(&CAROL, &group("staff")).await.done();
+    admin.groups().remove_member(&CAROL, &group("staff")).await.done();
     for _ in 0..2 {
-        admin.add_to_group(&CAROL, &group("staff")).await.done();
+        admin.groups().add_member(&CAROL, &group("staff")).await.done();
     }
     app.advance(SECOND);
-    admin.change_group(&group("staff"), &named("all")).await.done();
+    admin.groups().change(&group("staff"), &named("all")).await.done();
     app.advance(SECOND);
-    admin.remove_from_group(&CAROL, &group("all")).await.done();
+    admin.groups().remove_member(&CAROL, &group("all")).await.done();
     app.advance(SECOND);
-    admin.delete_group(&group("all")).await.done();
+    admin.groups().delete(&group("all")).await.done();
     let expected = [
         "group.created staff",
         "group.joined staff",
@@ -176,7 +185,7 @@ async fn restore_over_a_store_that_has_lost_data_does_not_revive_a_deleted_group
     member(&app, CAROL, &["staff"]).await;
     let bob = member(&app, BOB, &[]).await;
     let backup = back_up(&app.portal, app.now()).await;
-    app.portal.admin.delete_group(&group("staff")).await.done();
+    app.portal.admin.groups().delete(&group("staff")).await.done();
     // Once an account is missing, a restore takes no missing record for a deleted one.
     app.store.remove(&tables::user(bob.context.session.user).untyped(), app.now()).await.expect("a store");
     restore_over(&*app.store, &backup, app.now()).await.expect("a restore");
@@ -189,11 +198,11 @@ async fn member_of_a_corrupt_group_is_admitted_nowhere_and_stays_a_member() {
     let app = portal().await;
     let carol = member(&app, CAROL, &["contractors"]).await;
     let bob = member(&app, BOB, &[]).await;
-    let id = app.portal.admin.groups().await.done().remove(0).id;
+    let id = app.portal.admin.groups().list().await.done().remove(0).id;
     let key = Key::ordered(Key::identity_slot("applications"), "group", &id);
     app.store.put(key, b"corrupt".to_vec(), None, app.now()).await.expect("a store");
     add(&app, json!({})).await.done();
-    app.portal.admin.add_to_group(&CAROL, &group("staff")).await.done();
+    app.portal.admin.groups().add_member(&CAROL, &group("staff")).await.done();
     let result = pass(&carol, WIKI).await;
     assert!(matches!(result, Err(UseCaseError::InternalError(_))), "{result:?}");
     assert_eq!(open(&bob, WIKI).await, ADMITTED);

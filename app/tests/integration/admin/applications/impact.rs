@@ -1,6 +1,6 @@
 //! Whom a change to an application affects, as a dry run says before it is made.
 
-use postern_app::admin::{AdminRefusal, AffectedPeople, Impact};
+use postern_app::admin::{AffectedPeople, ApplicationRefusal, Impact, RequestRefusal};
 use postern_app::users::Invitee;
 use postern_core::model::Language;
 use serde_json::{Value, json};
@@ -18,14 +18,18 @@ async fn organisation() -> TestApp {
     member(&app, BOB, &["it"]).await.enrol_totp().await;
     member(&app, CAROL, &["it"]).await;
     member(&app, "dan@example.org", &[]).await;
-    admin.disable(&"dan@example.org").await.done();
-    admin.invite(Invitee::new("ida@example.org".parse().expect("an address"), Language::default())).await.done();
+    admin.accounts().disable(&"dan@example.org").await.done();
+    admin
+        .invitations()
+        .invite(Invitee::new("ida@example.org".parse().expect("an address"), Language::default()))
+        .await
+        .done();
     add(&app, json!({})).await.done();
     app
 }
 
 async fn preview(app: &TestApp, settings: Value) -> Impact {
-    app.portal.admin.preview_change("Wiki", &fields(settings)).await.done().impact
+    app.portal.admin.applications().preview_change("Wiki", &fields(settings)).await.done().impact
 }
 
 /// Returns the local parts of those who lose access, who have to add a factor, and who gain access.
@@ -60,20 +64,20 @@ async fn stricter_level_lists_those_who_have_to_add_a_factor() {
 #[tokio::test]
 async fn stricter_level_counts_the_active_people_who_are_ready() {
     let app = organisation().await;
-    let coverage = app.portal.admin.level_coverage("Wiki").await.done();
+    let coverage = app.portal.admin.applications().level_coverage("Wiki").await.done();
     assert_eq!((coverage.admitted, coverage.by_level), (3, [3, 2, 1]));
     for level in [2, 3] {
         let impact = preview(&app, json!({ "level": level })).await;
         assert_eq!((impact.ready, impact.needed_level), (coverage.meeting(level), level));
     }
     change_wiki(&app, json!({ "who": ["group:it"] })).await.done();
-    assert_eq!(app.portal.admin.level_coverage("Wiki").await.done().by_level, [2, 1, 0]);
+    assert_eq!(app.portal.admin.applications().level_coverage("Wiki").await.done().by_level, [2, 1, 0]);
 }
 
 #[tokio::test]
 async fn invited_people_are_counted_separately_if_they_are_admitted() {
     let app = organisation().await;
-    assert_eq!(app.portal.admin.level_coverage("Wiki").await.done().invited, 1);
+    assert_eq!(app.portal.admin.applications().level_coverage("Wiki").await.done().invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3 })).await.invited, 1);
     assert_eq!(preview(&app, json!({ "level": 3, "who": ["group:it"] })).await.invited, 0);
 }
@@ -82,11 +86,11 @@ async fn invited_people_are_counted_separately_if_they_are_admitted() {
 async fn second_change_to_the_same_version_is_refused() {
     let app = organisation().await;
     let admin = &app.portal.admin;
-    let version = admin.application("Wiki").await.done().application.settings.version();
-    admin.change_application_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
-    let second = admin.change_application_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
-    assert_eq!(second.refusal(), AdminRefusal::ApplicationChangedMeanwhile);
-    assert_eq!(admin.application("Wiki").await.done().application.level, 3);
+    let version = admin.applications().get("Wiki").await.done().application.settings.version();
+    admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 3 }))).await.done();
+    let second = admin.applications().change_version("Wiki", &version, &fields(json!({ "level": 1 }))).await;
+    assert_eq!(second.refusal(), ApplicationRefusal::ChangedMeanwhile);
+    assert_eq!(admin.applications().get("Wiki").await.done().application.level, 3);
 }
 
 #[tokio::test]
@@ -105,8 +109,9 @@ async fn change_to_an_openid_application_lists_the_same_people() {
     let admin = &app.portal.admin;
     let uri = "https://forge.example.org/callback";
     let forge = json!({ "name": "Forge", "redirect_uris": [uri], "who": ["everyone"], "level": 1 });
-    admin.register_application(&fields(forge)).await.done();
-    let change = admin.preview_change("Forge", &fields(json!({ "who": ["group:it"], "level": 2 }))).await.done();
+    admin.applications().register(&fields(forge)).await.done();
+    let change =
+        admin.applications().preview_change("Forge", &fields(json!({ "who": ["group:it"], "level": 2 }))).await.done();
     assert_eq!(affected(&change.impact), ["ada.byron ida", "carol", ""]);
 }
 
@@ -121,12 +126,12 @@ async fn dry_run_writes_nothing_and_refuses_what_the_change_would() {
     let app = organisation().await;
     let admin = &app.portal.admin;
     let before = app.store.records();
-    let change = admin.preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
+    let change = admin.applications().preview_change("Wiki", &fields(json!({ "who": [], "level": 3 }))).await.done();
     assert_eq!((change.saved, change.application.level), (false, 3));
-    let misspelt = admin.preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
-    assert_eq!(misspelt.refusal(), AdminRefusal::UnknownGroup { field: "who".into(), name: group("staf") });
+    let misspelt = admin.applications().preview_change("Wiki", &fields(json!({ "who": ["group:staf"] }))).await;
+    assert_eq!(misspelt.refusal(), RequestRefusal::UnknownGroup { field: "who".into(), name: group("staf") }.into());
     assert_eq!(app.store.records(), before);
-    assert_eq!(admin.application("Wiki").await.done().application.level, 1);
+    assert_eq!(admin.applications().get("Wiki").await.done().application.level, 1);
 }
 
 #[tokio::test]

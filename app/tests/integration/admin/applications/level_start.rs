@@ -1,6 +1,6 @@
 //! A stricter level that starts at a later time.
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::ApplicationRefusal;
 use postern_app::applications::InvalidField;
 use postern_core::model::Timestamp;
 use postern_testing::Authenticator;
@@ -31,7 +31,7 @@ async fn old_level_applies_until_the_start_and_the_new_one_from_then_on() {
         for url in [WIKI, "https://wiki.example.org/guests"] {
             assert_eq!(outcome(check(&app, "GET", url, &[&pass]).await), expected, "{url}");
         }
-        assert_eq!(app.portal.admin.application("Wiki").await.done().application.level, level);
+        assert_eq!(app.portal.admin.applications().get("Wiki").await.done().application.level, level);
     };
     app.advance_to_just_before(MINUTE * 10);
     assert_outcome(ADMITTED, 1).await;
@@ -46,7 +46,7 @@ async fn only_those_who_could_not_meet_the_new_level_are_asked_for_a_factor() {
     member(&app, BOB, &[]).await.enrol_totp().await;
     let from = add_wiki_with_upcoming_level(&app).await;
     for (address, expected) in [(CAROL, Some(from.rfc3339())), (BOB, None)] {
-        let wiki = app.portal.admin.diagnose(&address, None, None).await.done().applications.remove(0);
+        let wiki = app.portal.admin.diagnosis().diagnose(&address, None, None).await.done().applications.remove(0);
         assert!(wiki.access.is_allowed(), "{wiki:?}");
         assert_eq!(wiki.needs_factor_by, expected, "{address}");
     }
@@ -99,7 +99,7 @@ async fn start_needs_a_stricter_level_and_a_time_in_the_future() {
     add(&app, json!({ "level": 2 })).await.done();
     for (level, from) in [(1, "2002-01-01"), (2, "2002-01-01"), (3, "2001-01-01"), (3, "next week")] {
         let refusal = change_wiki(&app, json!({ "level": level, "level_from": from })).await.refusal();
-        assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::LevelFrom), "level {level} from {from}");
+        assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::LevelFrom), "level {level} from {from}");
     }
 }
 

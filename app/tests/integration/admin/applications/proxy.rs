@@ -1,6 +1,6 @@
 //! Stored applications behind a reverse proxy: whom they admit, and which hosts they can have.
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::ApplicationRefusal;
 use postern_app::applications::{HostProblem, InvalidField};
 use postern_app::gate::{GateRefusal, PassState};
 use postern_core::rules::gate::Unmatched;
@@ -38,7 +38,7 @@ async fn application_admits_its_people_at_its_level_on_its_hosts_until_it_is_rem
     assert_eq!(open(&carol, WIKI).await, ADMITTED);
     assert_eq!(open(&carol, "https://files.example.org/a").await, ADMITTED);
     assert_eq!(open(&carol, "https://old.wiki.example.org/").await, NO_RULE);
-    app.portal.admin.remove_application("Wiki").await.done();
+    app.portal.admin.applications().remove("Wiki").await.done();
     assert_eq!(open(&carol, WIKI).await, NO_RULE);
 }
 
@@ -48,7 +48,7 @@ async fn leaving_the_group_ends_access_with_the_next_request() {
     let carol = member(&app, CAROL, &["staff"]).await;
     add(&app, json!({ "who": ["group:staff"] })).await.done();
     let pass = pass(&carol, WIKI).await.expect("a gate cookie");
-    app.portal.admin.remove_from_group(&CAROL, &group("staff")).await.done();
+    app.portal.admin.groups().remove_member(&CAROL, &group("staff")).await.done();
     assert_eq!(outcome(check(&app, "GET", WIKI, &[&pass]).await), NOT_LISTED);
 }
 
@@ -58,7 +58,7 @@ async fn empty_or_missing_who_admits_nobody() {
     let carol = member(&app, CAROL, &[]).await;
     add(&app, json!({ "who": [] })).await.done();
     let without_who = fields(json!({ "name": "Files", "hosts": ["files.example.org"], "level": 1 }));
-    app.portal.admin.register_application(&without_who).await.done();
+    app.portal.admin.applications().register(&without_who).await.done();
     assert_eq!(open(&carol, WIKI).await, NOT_LISTED);
     assert_eq!(open(&carol, "https://files.example.org/").await, NOT_LISTED);
 }
@@ -106,7 +106,7 @@ async fn application_can_be_public_except_for_some_paths_but_not_as_a_whole() {
     let app = portal().await;
     let root = json!({ "path": "/", "public": true });
     let refusal = add(&app, json!({ "paths": [root] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RuleForAllPaths));
+    assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::RuleForAllPaths));
     add(&app, json!({ "who": [CAROL], "paths": [{ "path": "/admin" }, root] })).await.done();
     assert_eq!(request_as_stranger(&app, "GET", "/news").await, ADMITTED);
     assert_eq!(request_as_stranger(&app, "GET", "/news/../admin").await, NEEDS_SIGN_IN);
@@ -119,7 +119,7 @@ async fn path_rule_that_would_never_apply_is_refused() {
     let app = portal().await;
     let paths = json!([{ "path": "/docs", "public": true }, { "path": "/docs/internal", "level": 2 }]);
     let shadowed = InvalidField::ShadowedPath("/docs/internal".to_owned());
-    assert_eq!(add(&app, json!({ "paths": paths })).await.refusal(), AdminRefusal::InvalidApplication(shadowed));
+    assert_eq!(add(&app, json!({ "paths": paths })).await.refusal(), ApplicationRefusal::Invalid(shadowed));
 }
 
 #[tokio::test]
@@ -129,14 +129,14 @@ async fn host_outside_the_cookie_domains_is_refused_with_the_name_of_that_settin
         let message = add(&app, json!({ "hosts": ["wiki.example.org", host] })).await.refusal().message();
         assert!(message.contains(host) && message.contains("gate.cookie_domains"), "{message}");
     }
-    assert!(app.portal.admin.applications().await.done().is_empty());
+    assert!(app.portal.admin.applications().list().await.done().is_empty());
 }
 
 #[tokio::test]
 async fn host_with_a_wildcard_is_refused() {
     let app = portal().await;
     let refusal = add(&app, json!({ "hosts": ["*.example.org"] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::Hosts));
+    assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::Hosts));
 }
 
 #[tokio::test]
@@ -149,7 +149,7 @@ async fn host_of_another_application_a_file_or_the_portal_is_refused() {
         ("notes.lab.example.org", HostProblem::InRulesFile),
         ("door.example.org", HostProblem::OfPortal),
     ] {
-        let expected = AdminRefusal::InvalidHost { host: host.to_lowercase(), problem };
+        let expected = ApplicationRefusal::InvalidHost { host: host.to_lowercase(), problem };
         assert_eq!(add(&app, json!({ "name": "Other", "hosts": [host] })).await.refusal(), expected);
         assert_eq!(change_wiki(&app, json!({ "hosts": [host] })).await.refusal(), expected);
     }
@@ -168,7 +168,7 @@ async fn restricted_path_cannot_follow_a_wider_one_that_is_public_for_some_metho
     let app = portal().await;
     let public = |path: &str, method: &str| json!({ "path": path, "public": true, "methods": [method] });
     let refusal = add(&app, json!({ "paths": [public("/", "GET"), { "path": "/admin" }] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::ShadowedPath("/admin".to_owned())));
+    assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::ShadowedPath("/admin".to_owned())));
     let paths = json!([public("/", "OPTIONS"), { "path": "/admin" }, public("/api", "GET"), { "path": "/api" }]);
     add(&app, json!({ "paths": paths })).await.done();
 }

@@ -14,11 +14,11 @@ use crate::harness::{ResultExt, TestApp};
 const BOB: &str = "bob@example.org";
 
 async fn refusals(app: &TestApp) -> Vec<RefusalView> {
-    app.portal.admin.application("Wiki").await.done().refusals
+    app.portal.admin.applications().get("Wiki").await.done().refusals
 }
 
 async fn last_request(app: &TestApp) -> Option<String> {
-    app.portal.admin.application("Wiki").await.done().application.last_request_at
+    app.portal.admin.applications().get("Wiki").await.done().application.last_request_at
 }
 
 #[tokio::test]

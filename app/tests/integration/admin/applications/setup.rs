@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{self, ApplicationChange, ApplicationCredentials, AuditQuery, GroupFields};
+use postern_app::admin::{
+    AdminError, ApplicationChange, ApplicationCredentials, ApplicationRefusal, AuditQuery, GroupFields,
+};
 use postern_app::applications::{ApplicationFields, Declarations, GateSettings};
 use postern_app::gate::{self, GateRefusal, GateRequest, Identity, UseCaseError};
 use postern_core::model::{GroupName, Network};
@@ -55,7 +57,7 @@ pub fn fields(settings: Value) -> ApplicationFields {
 }
 
 /// Stores an application. What `settings` leave out is that of "Wiki", which admits everyone at level 1.
-pub async fn add(app: &TestApp, mut settings: Value) -> admin::Result<ApplicationCredentials> {
+pub async fn add(app: &TestApp, mut settings: Value) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
     let defaults = [
         ("name", json!("Wiki")),
         ("hosts", json!(["wiki.example.org"])),
@@ -65,11 +67,11 @@ pub async fn add(app: &TestApp, mut settings: Value) -> admin::Result<Applicatio
     for (name, default) in defaults {
         settings.as_object_mut().expect("an object").entry(name).or_insert(default);
     }
-    app.portal.admin.register_application(&fields(settings)).await
+    app.portal.admin.applications().register(&fields(settings)).await
 }
 
-pub async fn change_wiki(app: &TestApp, settings: Value) -> admin::Result<ApplicationChange> {
-    app.portal.admin.change_application("Wiki", &fields(settings)).await
+pub async fn change_wiki(app: &TestApp, settings: Value) -> Result<ApplicationChange, AdminError<ApplicationRefusal>> {
+    app.portal.admin.applications().change("Wiki", &fields(settings)).await
 }
 
 pub fn group(name: &str) -> GroupName {
@@ -84,7 +86,7 @@ pub fn named(name: &str) -> GroupFields {
 pub async fn member(app: &TestApp, address: &str, groups: &[&str]) -> Visitor {
     let browser = app.visitor().await.sign_in(address).await;
     for name in groups {
-        app.portal.admin.add_to_group(&address, &group(name)).await.done();
+        app.portal.admin.groups().add_member(&address, &group(name)).await.done();
     }
     browser
 }
@@ -124,6 +126,6 @@ pub async fn open(browser: &Visitor, url: &str) -> Outcome {
 /// Returns the audit events of a kind, oldest first. Each is its action, followed by its application or its detail.
 pub async fn audited(app: &TestApp, kind: &str) -> Vec<String> {
     let query = AuditQuery { action: Some(kind.to_owned()), ..AuditQuery::default() };
-    let events = app.portal.admin.audit_events(&query, None).await.done().items.into_iter().rev();
+    let events = app.portal.admin.audit().events(&query, None).await.done().items.into_iter().rev();
     events.map(|event| format!("{} {}", event.action, event.application.or(event.detail).unwrap_or_default())).collect()
 }

@@ -1,6 +1,6 @@
 //! Which clients are answered: source addresses, secrets and the Message-Authenticator.
 
-use postern_app::admin::AdminRefusal;
+use postern_app::admin::ApplicationRefusal;
 use postern_app::applications::InvalidField;
 use serde_json::json;
 
@@ -21,7 +21,7 @@ async fn removed_application_gets_no_response_from_any_instance() {
     let (ssh, _, phone) = ssh_and_ada().await;
     let other = ssh.via(&ssh.app.second_instance().await);
     assert_eq!(other.status().await, Accept);
-    ssh.app.portal.admin.remove_application("SSH").await.done();
+    ssh.app.portal.admin.applications().remove("SSH").await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Silence);
     ssh.app.advance(STEP);
     assert_eq!(other.log_in_with(&phone).await, Silence);
@@ -46,7 +46,10 @@ async fn range_of_another_application_is_refused() {
     let app = TestApp::open().await;
     Client::ssh(&app).await;
     let refusal = register(&app, "VPN", json!({ "radius_clients": ["192.0.2.1/32"] })).await.refusal();
-    assert_eq!(refusal, AdminRefusal::RadiusClientTaken { client: "192.0.2.1/32".to_owned(), name: "SSH".to_owned() });
+    assert_eq!(
+        refusal,
+        ApplicationRefusal::RadiusClientTaken { client: "192.0.2.1/32".to_owned(), name: "SSH".to_owned() }
+    );
 }
 
 #[tokio::test]
@@ -61,12 +64,12 @@ async fn only_level_2_is_possible() {
     let app = TestApp::open().await;
     let at_level = |level: u8| register(&app, "SSH", json!({ "radius_clients": ["192.0.2.1"], "level": level }));
     for level in [1, 3] {
-        assert_eq!(at_level(level).await.refusal(), AdminRefusal::InvalidApplication(InvalidField::RadiusLevel));
+        assert_eq!(at_level(level).await.refusal(), ApplicationRefusal::Invalid(InvalidField::RadiusLevel));
     }
     at_level(2).await.done();
     let raise = serde_json::from_value(json!({ "level": 3 })).expect("settings");
-    let refusal = app.portal.admin.change_application("SSH", &raise).await.refusal();
-    assert_eq!(refusal, AdminRefusal::InvalidApplication(InvalidField::RadiusLevel));
+    let refusal = app.portal.admin.applications().change("SSH", &raise).await.refusal();
+    assert_eq!(refusal, ApplicationRefusal::Invalid(InvalidField::RadiusLevel));
 }
 
 #[tokio::test]
@@ -134,14 +137,14 @@ async fn previous_secret_works_until_it_is_removed() {
     let admin = &ssh.app.portal.admin;
     let old = Client::legacy(&ssh.app).await;
     let new =
-        old.with_secret(admin.replace_application_secret("Legacy").await.done().secret.expect("a secret").expose());
+        old.with_secret(admin.applications().replace_secret("Legacy").await.done().secret.expect("a secret").expose());
     for client in [&old, &new] {
         assert_eq!(client.status().await, Accept);
         assert_eq!(client.send_unsigned(&client.request(ADA, "")).await, Challenge);
         assert_eq!(client.send_unsigned(&client.right_request(&phone)).await, Accept);
         ssh.app.advance(STEP);
     }
-    admin.remove_previous_secret("Legacy").await.done();
+    admin.applications().remove_previous_secret("Legacy").await.done();
     assert_eq!(old.log_in_with(&phone).await, Silence);
     assert_eq!(new.send_unsigned(&old.right_request(&phone)).await, Reject);
     assert_eq!(new.log_in_with(&phone).await, Accept);

@@ -20,7 +20,7 @@ async fn right_code_is_accepted_once() {
 #[tokio::test]
 async fn account_is_found_by_its_user_name_or_its_address() {
     let (ssh, _, phone) = ssh_and_ada().await;
-    let user_name = ssh.app.portal.admin.account(&ADA).await.done().user_name;
+    let user_name = ssh.app.portal.admin.inspection().account(&ADA).await.done().user_name;
     for name in [user_name, ADA.to_lowercase()] {
         assert_eq!(ssh.log_in(&name, phone.code(ssh.app.now())).await, Accept, "{name}");
         ssh.app.advance(STEP);

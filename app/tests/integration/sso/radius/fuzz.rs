@@ -204,7 +204,7 @@ fn fuzz_service(cases: u32) {
     let (ssh, _, phone) = runtime.block_on(ssh_and_ada());
     let app = &ssh.app;
     let legacy = runtime.block_on(Client::legacy(app));
-    let name = runtime.block_on(app.portal.admin.account(&ADA)).done().user_name;
+    let name = runtime.block_on(app.portal.admin.inspection().account(&ADA)).done().user_name;
     let snapshot = app.store.snapshot();
     let counts = count(cases, &Login::any(phone.code(app.now())), |login| {
         // Otherwise the back-off would soon refuse every code.

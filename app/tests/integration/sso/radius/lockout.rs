@@ -183,7 +183,7 @@ async fn operator_lifts_the_lockout_and_the_back_off() {
     let vpn = Client::vpn(&ssh.app).await;
     lock(&ssh, &phone).await;
     vpn.guess(&phone, FREE_ATTEMPTS).await;
-    ssh.app.portal.admin.unblock(&ADA).await.done();
+    ssh.app.portal.admin.accounts().unblock(&ADA).await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Accept);
     assert_eq!(vpn.log_in(ADA, phone.code_steps_away(1, ssh.app.now())).await, Accept);
 }
@@ -192,7 +192,7 @@ async fn operator_lifts_the_lockout_and_the_back_off() {
 async fn recovery_link_lifts_no_lockout() {
     let (ssh, _, phone) = ssh_and_ada().await;
     lock(&ssh, &phone).await;
-    ssh.app.portal.admin.issue_recovery_link(&ADA).await.done();
+    ssh.app.portal.admin.accounts().issue_recovery_link(&ADA).await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Reject);
 }
 

@@ -38,8 +38,8 @@ async fn only_a_right_code_keeps_an_account_from_expiring() {
     assert_eq!(ssh.log_in(BOB, bobs_phone.code(app.now())).await, Accept);
     app.advance(DAY * 2);
     app.portal.upkeep.delete_unused_accounts().await.expect("a store");
-    assert!(app.portal.admin.account(&ADA).await.is_err());
-    app.portal.admin.account(&BOB).await.done();
+    assert!(app.portal.admin.inspection().account(&ADA).await.is_err());
+    app.portal.admin.inspection().account(&BOB).await.done();
 }
 
 #[tokio::test]
@@ -55,7 +55,7 @@ async fn activity_and_audit_log_name_the_application() {
     assert_eq!(newest.source, EventSource::from(Network::from(person)));
 
     let query = AuditQuery { action: Some("application.opened".to_owned()), ..AuditQuery::default() };
-    let events = portal.admin.audit_events(&query, None).await.done().items;
+    let events = portal.admin.audit().events(&query, None).await.done().items;
     assert_eq!(events.iter().map(|event| event.application.as_deref()).collect::<Vec<_>>(), [Some("ssh")]);
 }
 
@@ -95,7 +95,7 @@ async fn logs_and_the_store_hold_no_secret_code_or_password() {
     }
     assert_eq!(ssh.send_unsigned(&ssh.request(ADA, PASSWORD)).await, Silence);
 
-    let details = ssh.app.portal.admin.application("SSH").await.done();
+    let details = ssh.app.portal.admin.applications().get("SSH").await.done();
     // Each line begins with a time, whose microseconds have as many digits as a code.
     let lines = log.text().lines().filter_map(|line| Some(line.split_once(' ')?.1.to_owned())).collect::<Vec<_>>();
     let text = format!("{} {}", lines.join("\n"), serde_json::json!(details));

@@ -3,7 +3,7 @@
 use std::net::SocketAddr;
 use std::time::Duration;
 
-use postern_app::admin::{self, ApplicationCredentials};
+use postern_app::admin::{AdminError, ApplicationCredentials, ApplicationRefusal};
 use postern_app::applications::ApplicationFields;
 use postern_core::model::RadiusRefusal;
 use serde_json::{Value, json};
@@ -50,11 +50,15 @@ pub struct Client {
 }
 
 /// Stores an application that admits everyone, unless `settings` say otherwise.
-pub async fn register(app: &TestApp, name: &str, mut settings: Value) -> admin::Result<ApplicationCredentials> {
+pub async fn register(
+    app: &TestApp,
+    name: &str,
+    mut settings: Value,
+) -> Result<ApplicationCredentials, AdminError<ApplicationRefusal>> {
     settings["name"] = json!(name);
     settings.as_object_mut().expect("an object").entry("who").or_insert(json!(["everyone"]));
     let fields: ApplicationFields = serde_json::from_value(settings).expect("settings");
-    app.portal.admin.register_application(&fields).await
+    app.portal.admin.applications().register(&fields).await
 }
 
 /// Returns the client of the application "SSH", and Ada with her authenticator app.
@@ -173,7 +177,7 @@ impl Client {
 
     /// Returns the errors in the application's list of refusals, sorted.
     pub async fn errors(&self) -> Vec<String> {
-        let refusals = self.app.portal.admin.application(&self.id).await.done().refusals;
+        let refusals = self.app.portal.admin.applications().get(&self.id).await.done().refusals;
         let mut errors: Vec<_> = refusals.into_iter().map(|refusal| refusal.error).collect();
         errors.sort_unstable();
         errors

@@ -58,17 +58,17 @@ async fn excluded_account_looks_like_a_wrong_code_and_keeps_its_code() {
 #[tokio::test]
 async fn disabled_account_looks_like_a_wrong_code_until_it_is_enabled() {
     let (ssh, _, phone) = ssh_and_ada().await;
-    ssh.app.portal.admin.disable(&ADA).await.done();
+    ssh.app.portal.admin.accounts().disable(&ADA).await.done();
     assert_treated_as_a_wrong_code(&ssh, ADA, &phone.code(ssh.app.now())).await;
     assert_eq!(ssh.errors().await, ["disabled"]);
-    ssh.app.portal.admin.enable(&ADA).await.done();
+    ssh.app.portal.admin.accounts().enable(&ADA).await.done();
     assert_eq!(ssh.log_in_with(&phone).await, Accept);
 }
 
 #[tokio::test]
 async fn invited_account_looks_like_a_wrong_code() {
     let ssh = Client::ssh(&TestApp::open().await).await;
-    ssh.app.portal.admin.import_invitations(&format!("address\n{CAROL}\n"), &[], Language::English).await.done();
+    ssh.app.portal.admin.invitations().import(&format!("address\n{CAROL}\n"), &[], Language::English).await.done();
     assert_treated_as_a_wrong_code(&ssh, CAROL, "123456").await;
     assert_eq!(ssh.errors().await, ["no_authenticator"]);
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::admin::{self, AdminService, DirectoryRequest, DirectoryRun, RunResult};
+use postern_app::admin::{self, Administration, DirectoryRequest, DirectoryRun, RunResult};
 use postern_core::engine::InternalError;
 use serde_json::json;
 use tokio::sync::mpsc::Sender;
@@ -17,22 +17,23 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 /// The result of a run is sent to `replies`. A run goes on if the caller disconnects.
 pub async fn execute(
     services: &OperatorServices,
-    admin: &AdminService,
+    admin: &Administration,
     command: DirectoryCommand,
     replies: &Sender<Reply>,
 ) -> admin::Result<Output> {
     let request = match command {
         DirectoryCommand::Status => {
-            return Ok(Output { json: json!(admin.directory_details().await?), ..Output::done() });
+            return Ok(Output { json: json!(admin.directory().details().await?), ..Output::done() });
         }
         DirectoryCommand::Unlink(account) => {
-            return admin.unlink_from_directory(&account.name).await.map(|()| Output::done());
+            admin.directory().unlink(&account.name).await?;
+            return Ok(Output::done());
         }
         DirectoryCommand::Test => DirectoryRequest::Test,
         DirectoryCommand::Sync { dry_run, confirm } => sync_request(dry_run, confirm),
         DirectoryCommand::Link { entry, address } => DirectoryRequest::Link { entry, address },
     };
-    let result = finish_with_progress(admin.begin_directory_run(request).await?, replies).await?;
+    let result = finish_with_progress(admin.directory().begin_run(request).await?, replies).await?;
     let invites = services.directory.settings().is_some_and(|settings| settings.invites);
     // The caller may have disconnected.
     let _ = replies.send(Reply::DirectoryRun(Box::new(FinishedRun { result, invites }))).await;
@@ -53,11 +54,11 @@ async fn finish_with_progress(run: DirectoryRun, replies: &Sender<Reply>) -> Res
 }
 
 /// Returns a [`DirectorySummary`].
-pub async fn summarize(admin: &AdminService) -> admin::Result<Output> {
+pub async fn summarize(admin: &Administration) -> admin::Result<Output> {
     let summary = DirectorySummary {
-        status: admin.directory_status().await?,
-        linked_accounts: admin.linked_accounts().await?,
-        enabled_leaver: admin.directory_report().await?.and_then(|report| report.enabled_leaver().cloned()),
+        status: admin.directory().status().await?,
+        linked_accounts: admin.directory().linked_accounts().await?,
+        enabled_leaver: admin.directory().report().await?.and_then(|report| report.enabled_leaver().cloned()),
     };
     Ok(Output { json: json!(summary), ..Output::done() })
 }

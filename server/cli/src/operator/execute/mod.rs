@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use data_encoding::BASE64;
 use futures::{Stream, TryStreamExt as _, stream};
 use postern_app::admin::{
-    self, AccountQuery, AdminRefusal, AdminService, ApplicationCredentials, AuditQuery, ExportFormat, GroupFields,
+    self, AccountQuery, AdminError, AdminRefusal, Administration, ApplicationCredentials, AuditQuery, ExportFormat,
+    GroupFields,
 };
 use postern_app::api::ToProblem as _;
 use postern_app::applications::ApplicationFields;
@@ -58,7 +59,7 @@ pub(super) async fn execute(
 /// Returns the last reply. Streaming stops early if the caller disconnects.
 async fn dispatch(
     services: &OperatorServices,
-    admin: &AdminService,
+    admin: &Administration,
     request: Request,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
@@ -66,7 +67,7 @@ async fn dispatch(
     let OperatorServices { clients, maintenance, .. } = services;
     // These requests handle secrets in bulk. The others record their own events.
     if matches!(request, Request::Import { dry_run: false, .. } | Request::Export { .. } | Request::RotateKeys { .. }) {
-        services.audit.record(admin.event(Action::CommandRun).detail(request.name())).await?;
+        services.audit.record(admin.operator().event(Action::CommandRun).detail(request.name())).await?;
     }
     let done = |()| Output::done();
     Ok(Reply::Done(match request {
@@ -81,24 +82,24 @@ async fn dispatch(
         Request::Audit(command) => audit(admin, command, replies).await?,
         Request::Gate(command) => gate(admin, command).await?,
         Request::Clients(ClientsCommand::Create { owner }) => {
-            let (key, secret) = clients.create_for_operator(&owner, admin.actor()).await?;
+            let (key, secret) = clients.create_for_operator(&owner, admin.operator().actor()).await?;
             let secret = secret.to_text();
             Output::new(&json!({ "key": key, "secret": secret }), |_| text::credentials(&key, &secret))
         }
         Request::Clients(ClientsCommand::List) => Output::new(clients.list().await?.as_slice(), text::clients),
         Request::Clients(ClientsCommand::Disable(client)) => {
-            done(clients.disable_for_operator(&client.key.to_string(), admin.actor()).await?)
+            done(clients.disable_for_operator(&client.key.to_string(), admin.operator().actor()).await?)
         }
         Request::Clients(ClientsCommand::Resume(client)) => {
-            done(clients.resume_for_operator(&client.key.to_string(), admin.actor()).await?)
+            done(clients.resume_for_operator(&client.key.to_string(), admin.operator().actor()).await?)
         }
         Request::Clients(ClientsCommand::Delete(client)) => {
-            done(clients.delete_for_operator(&client.target.key.to_string(), admin.actor()).await?)
+            done(clients.delete_for_operator(&client.target.key.to_string(), admin.operator().actor()).await?)
         }
         Request::Import { key, secret, client, users, dry_run } => {
             let pair = ApiCredentials { key: &key.to_string(), secret: secret.expose() };
             Output {
-                json: json!(clients.import(pair, client.as_ref(), users, dry_run, admin.actor()).await?),
+                json: json!(clients.import(pair, client.as_ref(), users, dry_run, admin.operator().actor()).await?),
                 ..Output::done()
             }
         }
@@ -123,7 +124,10 @@ async fn dispatch(
         Request::AuditUsage => Output { json: json!(services.audit.usage().await?), ..Output::done() },
         Request::Backup => {
             // A store that has stopped accepting writes needs a backup most.
-            best_effort("audit event", services.audit.record(admin.event(Action::CommandRun).detail("backup")).await);
+            best_effort(
+                "audit event",
+                services.audit.record(admin.operator().event(Action::CommandRun).detail("backup")).await,
+            );
             let mut export = Export::begin(&services.backup, false).await?;
             while let Some(chunk) = export.next_chunk().await?
                 && replies.send(Reply::Chunk(BASE64.encode(&chunk))).await.is_ok()
@@ -139,15 +143,15 @@ async fn dispatch(
     }))
 }
 
-async fn setup_link(services: &OperatorServices, admin: &AdminService) -> Result<Output, CommandError> {
-    match services.setup.issue_link(admin.actor()).await? {
+async fn setup_link(services: &OperatorServices, admin: &Administration) -> Result<Output, CommandError> {
+    match services.setup.issue_link(admin.operator().actor()).await? {
         Some(link) => Ok(Output::new(&link, text::setup_link)),
         None => Err(CommandError::Refused { code: "has-administrator", message: text::HAS_ADMINISTRATOR.to_owned() }),
     }
 }
 
 async fn accounts(
-    admin: &AdminService,
+    admin: &Administration,
     command: AccountsCommand,
     mail_failure: Option<String>,
     replies: &Sender<Reply>,
@@ -158,43 +162,49 @@ async fn accounts(
         Command::List { search, group, status, sort } => {
             let sort = sort.or_else(|| Some(AccountOrder::Address.name().to_owned()));
             let query = AccountQuery { search, group, status, sort, level: None };
-            let mut batches = admin.all_accounts(&query).await?;
+            let inspection = admin.inspection();
+            let mut batches = inspection.all_accounts(&query).await?;
             while let Some(batch) = batches.try_next().await?
                 && replies.send(Reply::Accounts(batch)).await.is_ok()
             {}
             Output::done()
         }
-        Command::Show(account) => Output::new(&admin.account(&account.name).await?, text::account),
+        Command::Show(account) => Output::new(&admin.inspection().account(&account.name).await?, text::account),
         Command::Why { account, from } => {
-            Output::new(&admin.diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
+            Output::new(&admin.diagnosis().diagnose(&account.name, from, mail_failure).await?, text::diagnosis)
         }
-        Command::Unblock(account) => done(admin.unblock(&account.name).await?),
-        Command::ResetFactors(account) => done(admin.reset_factors(&account.target.name).await?),
+        Command::Unblock(account) => done(admin.accounts().unblock(&account.name).await?),
+        Command::ResetFactors(account) => done(admin.accounts().reset_factors(&account.target.name).await?),
         Command::RecoveryLink(account) => {
-            Output::new(&admin.issue_recovery_link(&account.name).await?, text::recovery_link)
+            Output::new(&admin.accounts().issue_recovery_link(&account.name).await?, text::recovery_link)
         }
-        Command::ApproveKey { account, fingerprint } => done(admin.approve_key(&account.name, &fingerprint).await?),
-        Command::RemoveFactor { account, id } => done(admin.remove_factor(&account.name, id).await?),
-        Command::SetAddress { account, new_address } => done(admin.set_address(&account.name, &new_address).await?),
-        Command::ReleaseAddress { former_address } => done(admin.release_address(&former_address).await?),
-        Command::SetName { account, name } => done(admin.set_display_name(&account.name, &name).await?),
-        Command::Disable(account) => done(admin.disable(&account.name).await?),
-        Command::Enable(account) => done(admin.enable(&account.name).await?),
-        Command::EndSessions(account) => done(admin.end_all_sessions(&account.name).await?),
-        Command::SignOutDevice { account, id } => done(admin.sign_out_device(&account.name, id).await?),
-        Command::Delete(account) => done(admin.delete_account(&account.target.name).await?),
+        Command::ApproveKey { account, fingerprint } => {
+            done(admin.accounts().approve_key(&account.name, &fingerprint).await?)
+        }
+        Command::RemoveFactor { account, id } => done(admin.accounts().remove_factor(&account.name, id).await?),
+        Command::SetAddress { account, new_address } => {
+            done(admin.accounts().set_address(&account.name, &new_address).await?)
+        }
+        Command::ReleaseAddress { former_address } => done(admin.accounts().release_address(&former_address).await?),
+        Command::SetName { account, name } => done(admin.accounts().set_display_name(&account.name, &name).await?),
+        Command::Disable(account) => done(admin.accounts().disable(&account.name).await?),
+        Command::Enable(account) => done(admin.accounts().enable(&account.name).await?),
+        Command::EndSessions(account) => done(admin.accounts().end_all_sessions(&account.name).await?),
+        Command::SignOutDevice { account, id } => done(admin.accounts().sign_out_device(&account.name, id).await?),
+        Command::Delete(account) => done(admin.accounts().delete(&account.target.name).await?),
         Command::Invite(args) => invite(admin, args).await?,
         Command::Group(GroupCommand::Add(member)) => {
-            let is_created = admin.add_to_group(&member.account.name, &member.group).await?;
+            let is_created = admin.groups().add_member(&member.account.name, &member.group).await?;
             let created = if is_created { text::created_group(&member.group) } else { String::new() };
             Output::new(&json!({ "done": true, "group_created": is_created }), |_| format!("{created}Done.\n"))
         }
         Command::Group(GroupCommand::Remove(member)) => {
-            done(admin.remove_from_group(&member.account.name, &member.group).await?)
+            done(admin.groups().remove_member(&member.account.name, &member.group).await?)
         }
         Command::Group(GroupCommand::List) => {
             let mut groups = BTreeMap::<_, BTreeSet<_>>::new();
-            let mut batches = admin.all_accounts(&AccountQuery::default()).await?;
+            let inspection = admin.inspection();
+            let mut batches = inspection.all_accounts(&AccountQuery::default()).await?;
             while let Some(batch) = batches.try_next().await? {
                 for account in batch {
                     for group in account.groups {
@@ -205,30 +215,30 @@ async fn accounts(
             Output::new(&groups, text::groups)
         }
         Command::Role(RoleCommand::Grant { account, role, key }) => {
-            done(admin.grant_role(&account.name, role, key.as_deref()).await?)
+            done(admin.accounts().grant_role(&account.name, role, key.as_deref()).await?)
         }
-        Command::Role(RoleCommand::Revoke(account)) => done(admin.revoke_role(&account.name).await?),
+        Command::Role(RoleCommand::Revoke(account)) => done(admin.accounts().revoke_role(&account.name).await?),
     })
 }
 
-async fn invite(admin: &AdminService, args: InviteArgs) -> admin::Result<Output> {
+async fn invite(admin: &Administration, args: InviteArgs) -> admin::Result<Output> {
     let InviteArgs { addresses, file, mut groups, language } = args;
     groups.sort();
     groups.dedup();
     let default_language = language.unwrap_or_default();
     if let [address] = addresses.as_slice() {
         let invitee = Invitee { groups, language, ..Invitee::new(address.clone(), default_language) };
-        return Ok(Output::new(&admin.invite(invitee).await?, text::invitation));
+        return Ok(Output::new(&admin.invitations().invite(invitee).await?, text::invitation));
     }
     // Several addresses are validated as a whole, like a file.
     let tag = language.map(Language::tag).unwrap_or_default();
     let rows = addresses.iter().fold("address,language\n".to_owned(), |csv, address| format!("{csv}{address},{tag}\n"));
     let csv = file.map_or(rows, |file| file.expose().clone());
-    let report = admin.import_invitations(&csv, &groups, default_language).await?;
+    let report = admin.invitations().import(&csv, &groups, default_language).await?;
     Ok(Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines())))
 }
 
-async fn apps(services: &OperatorServices, admin: &AdminService, command: AppsCommand) -> admin::Result<Output> {
+async fn apps(services: &OperatorServices, admin: &Administration, command: AppsCommand) -> admin::Result<Output> {
     let radius_address = services.backend.settings.radius_address;
     let credentials = |credentials: &ApplicationCredentials| apps_text::credentials(credentials, radius_address);
     Ok(match command {
@@ -236,106 +246,113 @@ async fn apps(services: &OperatorServices, admin: &AdminService, command: AppsCo
             let mut fields =
                 ApplicationFields { name: Some(name), public: public.then_some(true), ..(*settings).into() };
             fields.who.get_or_insert_with(|| vec!["everyone".to_owned()]);
-            Output::new(&admin.register_application(&fields).await?, credentials)
+            Output::new(&admin.applications().register(&fields).await?, credentials)
         }
-        AppsCommand::List => Output::new(admin.applications().await?.as_slice(), apps_text::applications),
-        AppsCommand::Show(application) => Output::new(&admin.application(&application.name).await?, apps_text::details),
+        AppsCommand::List => Output::new(admin.applications().list().await?.as_slice(), apps_text::applications),
+        AppsCommand::Show(application) => {
+            Output::new(&admin.applications().get(&application.name).await?, apps_text::details)
+        }
         AppsCommand::Update { application, rename, from, dry_run, settings } => {
             let fields = ApplicationFields { name: rename, level_from: from, ..(*settings).into() };
             let change = if dry_run {
-                admin.preview_change(&application.name, &fields).await?
+                admin.applications().preview_change(&application.name, &fields).await?
             } else {
-                admin.change_application(&application.name, &fields).await?
+                admin.applications().change(&application.name, &fields).await?
             };
             Output::new(&change, apps_text::change)
         }
         AppsCommand::Remove(application) => {
-            admin.remove_application(&application.name).await.map(|()| Output::done())?
+            admin.applications().remove(&application.name).await.map(|()| Output::done())?
         }
         AppsCommand::NewSecret(application) => {
-            Output::new(&admin.replace_application_secret(&application.name).await?, credentials)
+            Output::new(&admin.applications().replace_secret(&application.name).await?, credentials)
         }
         AppsCommand::RemovePreviousSecret(application) => {
-            admin.remove_previous_secret(&application.name).await.map(|()| Output::done())?
+            admin.applications().remove_previous_secret(&application.name).await.map(|()| Output::done())?
         }
         AppsCommand::RotateKeys { drop_old } => {
-            let from = admin.rotate_signing_keys(drop_old).await?.rfc3339();
+            let from = admin.applications().rotate_signing_keys(drop_old).await?.rfc3339();
             Output::new(&json!({ "signs_from": from }), |_| format!("New keys are published, and sign from {from}.\n"))
         }
     })
 }
 
-async fn groups(admin: &AdminService, command: GroupsCommand) -> admin::Result<Output> {
+async fn groups(admin: &Administration, command: GroupsCommand) -> admin::Result<Output> {
     Ok(match command {
         GroupsCommand::Create { name, description } => {
-            let group = admin.create_group(&GroupFields { name: Some(name.into()), description }).await?;
+            let group = admin.groups().create(&GroupFields { name: Some(name.into()), description }).await?;
             Output::new(&group, |group| format!("Created the group {}.\n", group.name))
         }
-        GroupsCommand::List => Output::new(admin.groups().await?.as_slice(), apps_text::groups),
+        GroupsCommand::List => Output::new(admin.groups().list().await?.as_slice(), apps_text::groups),
         GroupsCommand::Rename { name, new_name } => {
             let fields = GroupFields { name: Some(new_name.into()), description: None };
-            Output::new(&admin.change_group(&name, &fields).await?, apps_text::renamed_group)
+            Output::new(&admin.groups().change(&name, &fields).await?, apps_text::renamed_group)
         }
         GroupsCommand::Describe { name, description } => {
-            let group = admin.change_group(&name, &GroupFields { name: None, description: Some(description) }).await?;
+            let group =
+                admin.groups().change(&name, &GroupFields { name: None, description: Some(description) }).await?;
             Output { json: json!(group), ..Output::done() }
         }
         GroupsCommand::Delete { name } => {
-            let group = admin.delete_group(&name).await?;
+            let group = admin.groups().delete(&name).await?;
             Output::new(&group, |group| format!("Deleted the group {}. Members: {}.\n", group.name, group.members))
         }
     })
 }
 
-async fn invitations(admin: &AdminService, command: InvitationsCommand) -> admin::Result<Output> {
+async fn invitations(admin: &Administration, command: InvitationsCommand) -> admin::Result<Output> {
     Ok(match command {
         InvitationsCommand::List => {
-            let mut all = pages(|cursor| admin.invitations(cursor)).try_concat().await?;
+            let mut all =
+                pages(|cursor| async move { Ok(admin.invitations().list(cursor).await?) }).try_concat().await?;
             all.sort_by(|a, b| a.address.address.cmp(&b.address.address));
             Output::new(all.as_slice(), text::invitations)
         }
         InvitationsCommand::Resend(invited) => {
-            Output::new(&admin.resend_invitation(&invited.address).await?, text::invitation)
+            Output::new(&admin.invitations().resend(&invited.address).await?, text::invitation)
         }
         InvitationsCommand::Revoke(invited) => {
-            admin.revoke_invitation(&invited.address).await.map(|()| Output::done())?
+            admin.invitations().revoke(&invited.address).await.map(|()| Output::done())?
         }
     })
 }
 
-async fn tokens(admin: &AdminService, command: TokensCommand) -> admin::Result<Output> {
+async fn tokens(admin: &Administration, command: TokensCommand) -> admin::Result<Output> {
     let done = |()| Output::done();
     Ok(match command {
         TokensCommand::Import { file, password } => {
             let password = password.as_ref().map_or("", |password| password.expose().trim_end_matches(['\r', '\n']));
-            let report = admin.import_tokens(file, Secret::new(password.to_owned())).await?;
+            let report = admin.hardware_tokens().import(file, Secret::new(password.to_owned())).await?;
             Output::new(&report, |report| text::lines(report.describe(usize::MAX).lines()))
         }
         TokensCommand::List => {
-            Output::new(pages(|cursor| admin.hardware_tokens(cursor)).try_concat().await?.as_slice(), text::tokens)
+            let all =
+                pages(|cursor| async move { Ok(admin.hardware_tokens().list(cursor).await?) }).try_concat().await?;
+            Output::new(all.as_slice(), text::tokens)
         }
-        TokensCommand::Assign { serial, account } => done(admin.assign_token(&serial, Some(&account.name)).await?),
-        TokensCommand::Unassign { serial } => done(admin.assign_token(&serial, None).await?),
+        TokensCommand::Assign { serial, account } => {
+            done(admin.hardware_tokens().assign(&serial, Some(&account.name)).await?)
+        }
+        TokensCommand::Unassign { serial } => done(admin.hardware_tokens().assign(&serial, None).await?),
     })
 }
 
-async fn audit(admin: &AdminService, command: AuditCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
+async fn audit(admin: &Administration, command: AuditCommand, replies: &Sender<Reply>) -> admin::Result<Output> {
     let AuditCommand::Export { account, application, action, since, until, csv } = command else {
-        let result = admin.verify_audit_log().await?;
+        let result = admin.audit().verify().await?;
         return Ok(Output { has_failed: !result.problems.is_empty(), ..Output::new(&result, text::verification) });
     };
     let format = if csv { ExportFormat::Csv } else { ExportFormat::Jsonl };
-    let mut batches = admin
-        .export_audit_log(&AuditQuery { account, application, action, search: None, since, until }, format)
-        .await?;
+    let mut batches =
+        admin.audit().export(&AuditQuery { account, application, action, search: None, since, until }, format).await?;
     while let Some(batch) = batches.try_next().await?
         && replies.send(Reply::Chunk(batch)).await.is_ok()
     {}
     Ok(Output::done())
 }
 
-async fn gate(admin: &AdminService, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
-    let verdict = admin.check_access(&account.name, &url).await?;
+async fn gate(admin: &Administration, GateCommand::Check { account, url }: GateCommand) -> admin::Result<Output> {
+    let verdict = admin.diagnosis().check_access(&account.name, &url).await?;
     Ok(Output { has_failed: !verdict.is_allowed(), ..Output::new(&verdict, |it| text::lines([it.describe()])) })
 }
 
@@ -367,11 +384,11 @@ impl From<InternalError> for CommandError {
     }
 }
 
-impl From<UseCaseError<AdminRefusal>> for CommandError {
-    fn from(error: UseCaseError<AdminRefusal>) -> Self {
-        match error {
-            UseCaseError::InternalError(error) => error.into(),
-            UseCaseError::Refused(refusal) => {
+impl<R: Into<AdminRefusal>> From<AdminError<R>> for CommandError {
+    fn from(error: AdminError<R>) -> Self {
+        match error.map_refusal(R::into) {
+            AdminError::InternalError(error) => error.into(),
+            AdminError::Refused(refusal) => {
                 let lines = text::lines([vec![refusal.message()], refusal.details()].concat());
                 Self::Refused { code: refusal.to_problem().code(), message: lines.trim_end().to_owned() }
             }
@@ -381,7 +398,7 @@ impl From<UseCaseError<AdminRefusal>> for CommandError {
 
 impl From<UseCaseError> for CommandError {
     fn from(error: UseCaseError) -> Self {
-        UseCaseError::<AdminRefusal>::from(error).into()
+        AdminError::<AdminRefusal>::from(error).into()
     }
 }
 

@@ -29,7 +29,7 @@ async fn portal(who: &str) -> (TestApp, RadiusClient) {
         radius_clients: Some(vec!["127.0.0.1".into()]),
         ..ApplicationFields::default()
     };
-    let credentials = app.services().admin.register_application(&fields).await.expect("an application");
+    let credentials = app.services().admin.applications().register(&fields).await.expect("an application");
     let secret = credentials.secret.expect("a shared secret");
     let client = RadiusClient::connect(app.radius.expect("a listener"), secret.expose()).await;
     (app, client)
@@ -94,7 +94,12 @@ async fn tile_leads_to_an_email_code_if_the_address_is_not_proved() {
     let mut browser = signed_in(&app, ADA).await;
     add_key(&mut browser, &mut key).await;
     let phone = enrol_totp(&app, &mut browser).await;
-    app.services().admin.set_address(&ADA, &GRACE.parse().expect("an address")).await.expect("the address is set");
+    app.services()
+        .admin
+        .accounts()
+        .set_address(&ADA, &GRACE.parse().expect("an address"))
+        .await
+        .expect("the address is set");
     app.advance(60);
     let mut browser = app.browser();
     let options = browser.api_post("/passkeys/authentication", json!({})).await.expect(200);

@@ -107,7 +107,7 @@ async fn lost_key_is_left_to_the_help_desk_and_its_replacement_shows_its_fingerp
 
     add_key(&mut browser, &mut Authenticator::new(2)).await;
     let page = browser.open(LOST).await;
-    let factors = app.services().admin.account(&ADA).await.expect("an account").factors;
+    let factors = app.services().admin.inspection().account(&ADA).await.expect("an account").factors;
     let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
     assert_eq!(page.texts(".fingerprint"), fingerprints[1..]);
     assert!(page.texts("#remove").concat().contains("only with another approved key"), "{}", page.text());

@@ -95,7 +95,7 @@ async fn application_is_added_listed_previewed_changed_and_removed() {
     }
 
     api.delete(&format!("/applications/{}", added["id"].as_str().expect("an id"))).await.expect(204);
-    api.get("/applications/Notes").await.problem(404, "no-such-object");
+    api.get("/applications/Notes").await.problem(404, "no-application");
 }
 
 #[tokio::test]
@@ -175,22 +175,22 @@ async fn application_that_conflicts_with_a_file_or_another_one_is_refused_with_t
     ] {
         assert_names(&api.patch("/applications/Notes", settings).await, 400, "bad-setting", reason);
     }
-    assert_names(&api.post("/applications", notes()).await, 409, "conflict", "name");
-    assert_names(&api.delete("/applications/wiki.example.org").await, 409, "conflict", "file");
+    assert_names(&api.post("/applications", notes()).await, 409, "application-name-taken", "name");
+    assert_names(&api.delete("/applications/wiki.example.org").await, 409, "application-read-only", "file");
 }
 
 #[tokio::test]
 async fn secret_is_shown_once_and_the_previous_one_is_a_warning_until_it_is_removed() {
     let api = Api::open().await;
     let first = api.post("/applications", forge()).await.expect(201);
-    api.delete("/applications/Forge/secrets/previous").await.problem(404, "no-such-object");
+    api.delete("/applications/Forge/secrets/previous").await.problem(404, "no-previous-secret");
     let second = api.post("/applications/Forge/secrets", Value::Null).await.expect(201);
     assert_eq!(second["client_id"], first["client_id"]);
     assert_ne!(second["client_secret"], first["client_secret"]);
     let shown = api.get("/applications/Forge").await.body;
     assert!(shown.contains("previous-secret"), "{shown}");
     assert!([first, second].iter().all(|it| !shown.contains(it["client_secret"].as_str().expect("a secret"))));
-    api.post("/applications/Forge/secrets", Value::Null).await.problem(409, "conflict");
+    api.post("/applications/Forge/secrets", Value::Null).await.problem(409, "previous-secret-exists");
     api.delete("/applications/Forge/secrets/previous").await.expect(204);
     assert!(!api.get("/applications/Forge").await.body.contains("previous-secret"));
 }
@@ -211,10 +211,10 @@ async fn group_is_created_listed_renamed_and_deleted() {
         "directory_dn": null,
     });
     assert_eq!(api.get("/groups").await.expect(200)["items"], json!([expected]));
-    assert_names(&api.delete("/groups/employees").await, 409, "conflict", "Notes");
+    assert_names(&api.delete("/groups/employees").await, 409, "group-in-use", "Notes");
     api.delete("/applications/Notes").await.expect(204);
     api.delete("/groups/employees").await.expect(204);
-    api.delete("/groups/employees").await.problem(404, "no-such-object");
+    api.delete("/groups/employees").await.problem(404, "no-group");
 }
 
 #[tokio::test]
@@ -228,11 +228,11 @@ async fn invalid_group_is_refused_with_the_reason() {
     ] {
         assert_names(&api.post("/groups", settings).await, 400, "bad-setting", reason);
     }
-    assert_names(&api.post("/groups", json!({ "name": "STAFF" })).await, 409, "conflict", "staff");
+    assert_names(&api.post("/groups", json!({ "name": "STAFF" })).await, 409, "group-name-taken", "staff");
     assert_names(
         &api.patch("/groups/staff", json!({ "name": "payroll" })).await,
         409,
-        "conflict",
+        "group-in-file",
         "configuration file",
     );
 }

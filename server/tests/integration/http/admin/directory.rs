@@ -70,7 +70,7 @@ async fn only_the_digest_of_the_preview_confirms_the_first_run() {
     assert_eq!(api.run(json!({ "action": "sync" })).await["report"]["hold"], "first-run");
     let outdated = api.run(json!({ "action": "confirm", "digest": "00" })).await;
     assert_eq!(outdated["run"]["outcome"], "changed-since-preview");
-    api.call(Method::GET, "/accounts/bob@example.org").await.problem(404, "no-such-object");
+    api.call(Method::GET, "/accounts/bob@example.org").await.problem(404, "no-account");
 
     assert_eq!(api.confirm_first_run().await["report"]["changes"][0]["person"]["address"], BOB);
     assert_eq!(api.call(Method::GET, "/accounts/bob@example.org").await.expect(200)["groups"], json!(["staff"]));
@@ -84,7 +84,7 @@ async fn slow_run_is_accepted_keeps_others_out_and_outlives_its_request() {
     let accepted = api.start(json!({ "action": "preview" })).await;
     assert_eq!((accepted.status, accepted.header("location")), (202, Some("/api/v1/admin/directory")));
     assert_eq!(api.call(Method::GET, "/directory").await.expect(200)["status"]["running"]["kind"], "preview");
-    assert_eq!(api.start(json!({ "action": "sync" })).await.status, 409);
+    api.start(json!({ "action": "sync" })).await.problem(409, "directory-busy");
 
     api.directory.release();
     assert_eq!(api.state_after_run().await["report"]["counts"]["waiting"]["create"], 1);
@@ -125,7 +125,7 @@ async fn conflict_is_linked_and_the_account_unlinked() {
 
     let link = "/accounts/bob@example.org/directory-link";
     assert_eq!(api.call(Method::DELETE, link).await.status, 204);
-    assert_eq!(api.call(Method::DELETE, link).await.status, 409);
+    api.call(Method::DELETE, link).await.problem(409, "not-linked");
 }
 
 #[tokio::test]

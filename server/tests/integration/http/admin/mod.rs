@@ -2,5 +2,6 @@
 
 mod applications;
 mod directory;
+mod problems;
 pub mod roles;
 mod status;

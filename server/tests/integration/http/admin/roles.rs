@@ -48,10 +48,10 @@ pub async fn operator_with_key(app: &TestApp, role: Option<Role>) -> (Browser, A
     let mut key = Authenticator::new(1);
     add_key(&mut browser, &mut key).await;
     let admin = &app.services().admin;
-    let factors = admin.account(&ADA).await.expect("an account").factors;
+    let factors = admin.inspection().account(&ADA).await.expect("an account").factors;
     if let Some(role) = role {
         let fingerprint = factors.iter().find_map(|factor| factor.fingerprint.as_deref());
-        admin.grant_role(&ADA, role, fingerprint).await.expect("a role");
+        admin.accounts().grant_role(&ADA, role, fingerprint).await.expect("a role");
     }
     let options = browser.api_post("/security-keys/authentication", json!({})).await.expect(200);
     let assertion = key.get(&options, &browser.origin, |_| {});
@@ -71,7 +71,7 @@ pub fn application_fields(name: &str) -> ApplicationFields {
 /// Registers an OpenID Connect application and returns its client id.
 pub async fn register_application(app: &TestApp, name: &str, is_public: bool) -> String {
     let fields = ApplicationFields { public: Some(is_public), ..application_fields(name) };
-    app.services().admin.register_application(&fields).await.expect("an application").id
+    app.services().admin.applications().register(&fields).await.expect("an application").id
 }
 
 /// Creates an admin token with all scopes of the operator's role.
@@ -221,7 +221,7 @@ async fn demo_administrator_needs_no_account_and_cannot_grant_roles() {
     let page = browser.open("/admin").await;
     assert!(browser.submit(&page, sample_company::CONSOLE, &[]).await.text().contains("Daily sign-ins"));
     verify_email(&mut app.browser(), "/sign-in").await;
-    let id = &app.services().admin.account(&ADDRESS).await.expect("an account").id;
+    let id = &app.services().admin.inspection().account(&ADDRESS).await.expect("an account").id;
     assert!(may_submit(&mut browser, "person/name", &[("id", id), ("name", "Ada")]).await);
     assert!(!may_submit(&mut browser, "person/role", &[("id", id), ("role", "administrator")]).await);
 }
@@ -259,7 +259,7 @@ async fn step_up_resumes_and_names_only_the_form_of_its_own_browser() {
             ada.submit(&page, GRANT_ROLE, &[]).await;
             assert!(!ada.open("/step-up").await.has_form(GRANT_ROLE), "the form is offered only once");
         }
-        let grace = app.services().admin.account(&GRACE).await.expect("an account");
+        let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account");
         assert_eq!(grace.role, resumes.then_some(Auditor));
         assert_eq!(post_grant_role(&mut thief).await.status, 401);
     }
@@ -285,7 +285,7 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
     add_key(&mut grace.browser, &mut Authenticator::new(2)).await;
     let mut phisher = grace.sign_in_again(&app, GRACE).await;
     add_key(&mut phisher, &mut Authenticator::new(3)).await;
-    let factors = app.services().admin.account(&GRACE).await.expect("an account").factors;
+    let factors = app.services().admin.inspection().account(&GRACE).await.expect("an account").factors;
     let fingerprints: Vec<_> = factors.into_iter().filter_map(|factor| factor.fingerprint).collect();
     let shown = |response: TestResponse| -> Vec<bool> {
         assert!(response.body.contains("ecurity"), "{response:?}");
@@ -298,6 +298,6 @@ async fn fingerprint_is_shown_only_to_a_session_that_used_the_key() {
     assert_eq!(shown(phisher.open("/security-keys").await), [false, true]);
     assert_eq!(shown(ada.open("/admin/people/person?id=grace.hopper").await), [false, false]);
     assert_eq!(shown(call(&app, &token, &Method::GET, "/accounts/grace.hopper", &Value::Null).await), [false, false]);
-    app.services().admin.grant_role(&GRACE, Auditor, None).await.expect("a role");
+    app.services().admin.accounts().grant_role(&GRACE, Auditor, None).await.expect("a role");
     assert_eq!(shown(grace.browser.open("/admin").await), [true, false]);
 }

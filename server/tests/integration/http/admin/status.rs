@@ -146,7 +146,7 @@ on_each_store! {
         }
         assert_eq!(operator.get("/logging").await.expect(200)["level"], "postern=debug,warn");
         let query = AuditQuery { action: Some("log_level".into()), ..AuditQuery::default() };
-        let events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
+        let events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
         let changes: Vec<_> = events.iter().map(|event| (event.actor.as_deref(), event.detail.as_deref())).collect();
         assert_eq!(changes, [(Some(USER), Some("postern=debug,warn"))]);
     }

@@ -41,23 +41,23 @@ impl Console {
         let (browser, key) = operator_with_key(&app, Some(role)).await;
         let admin = &app.services().admin;
         for name in ["staff", "it"] {
-            admin.create_group(&GroupFields { name: Some(name.into()), description: None }).await.expect("a group");
+            admin.groups().create(&GroupFields { name: Some(name.into()), description: None }).await.expect("a group");
         }
         for person in [ADA, GRACE] {
-            admin.add_to_group(&person, &"staff".parse().expect("a name")).await.expect("a member");
+            admin.groups().add_member(&person, &"staff".parse().expect("a name")).await.expect("a member");
         }
         let notes = json!({ "name": "Notes", "hosts": ["notes.example.org"], "who": ["group:staff"], "level": 1 });
-        let id = admin.register_application(&fields(notes)).await.expect("an application").id;
+        let id = admin.applications().register(&fields(notes)).await.expect("an application").id;
         Self { app, browser, key, id, _rules: rules }
     }
 
     /// Changes the application as another administrator would.
     async fn change(&self, settings: Value) {
-        self.app.services().admin.change_application(&self.id, &fields(settings)).await.expect("a change");
+        self.app.services().admin.applications().change(&self.id, &fields(settings)).await.expect("a change");
     }
 
     async fn settings(&self) -> Value {
-        json!(self.app.services().admin.application(&self.id).await.expect("Notes").application.settings)
+        json!(self.app.services().admin.applications().get(&self.id).await.expect("Notes").application.settings)
     }
 
     async fn paths(&self) -> Vec<Value> {
@@ -318,7 +318,7 @@ async fn review_is_shown_again_if_its_group_name_has_passed_to_another_group() {
     let review = console.review_overview(&[("group", "it")]).await;
     for (old, new) in [("it", "former-it"), ("staff", "it")] {
         let renamed = GroupFields { name: Some(new.into()), description: None };
-        console.app.services().admin.change_group(&old.parse().expect("a name"), &renamed).await.expect("a group");
+        console.app.services().admin.groups().change(&old.parse().expect("a name"), &renamed).await.expect("a group");
     }
     let before = console.settings().await;
     let review = console.save(&review, &[]).await;
@@ -336,7 +336,7 @@ async fn overview_and_review_say_how_many_invited_people_are_not_counted() {
     let mut console = Console::open().await;
     assert!(!console.overview().await.text().contains("not counted"));
     let ida = Invitee::new("ida@example.org".parse().expect("an address"), Language::English);
-    console.app.services().admin.invite(ida).await.expect("an invitation");
+    console.app.services().admin.invitations().invite(ida).await.expect("an invitation");
     // Grace has to add a passkey in the first case, and no active person has to in the second.
     for who in [json!(["everyone"]), json!([ADA, "ida@example.org"])] {
         console.change(json!({ "who": who })).await;

@@ -108,7 +108,7 @@ async fn application_is_added_changed_and_deleted_with_audit_events() {
     assert_error_page(&new.authorize(&mut browser, &[]).await);
 
     let query = AuditQuery { application: Some("Wiki".into()), ..AuditQuery::default() };
-    let events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
+    let events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
     assert!(events.iter().all(|event| event.actor.as_deref() == Some("ada.byron")), "{events:?}");
     let mut actions: Vec<_> = events.iter().map(|event| event.action.trim_start_matches("application.")).collect();
     actions.sort_unstable();
@@ -133,7 +133,7 @@ async fn refused_form_keeps_its_values_and_marks_the_field() {
     assert_eq!(pasted(&app, &page).secret, "");
     assert!(page.texts(&link_to("replace-secret")).is_empty());
     assert_shows(&page, "Nobody is allowed.");
-    let saved = app.services().admin.application("App").await.expect("an application").application;
+    let saved = app.services().admin.applications().get("App").await.expect("an application").application;
     assert_eq!((saved.settings.public, saved.level), (Some(true), 3));
 }
 
@@ -181,7 +181,7 @@ async fn deleting_an_application_behind_a_proxy_warns_that_app_passwords_stay() 
     let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let fields = behind_proxy("Notes", "notes.example.org", 2);
-    app.services().admin.register_application(&fields).await.expect("an application");
+    app.services().admin.applications().register(&fields).await.expect("an application");
     Client::register(&app, settings("Forge")).await;
     for (name, warns) in [("Notes", true), ("Forge", false)] {
         let page = open(&mut browser, "delete", &[("id", name)]).await;
@@ -197,7 +197,7 @@ async fn list_has_stored_and_declared_applications_and_filters_them() {
     Client::register(&app, settings("Forge")).await;
     for number in 10..60 {
         let fields = behind_proxy(&format!("Tool {number}"), &format!("tool{number}.example.org"), 2);
-        app.services().admin.register_application(&fields).await.expect("an application");
+        app.services().admin.applications().register(&fields).await.expect("an application");
     }
     let mut names = async |query: &str| browser.open(&format!("{LIST}?{query}")).await.texts("tbody .named");
     assert_eq!(names("search=WIKI").await, ["Forge", "wiki.example.org"], "by redirect URI and by name");
@@ -273,7 +273,7 @@ async fn people_tab_lists_those_who_are_admitted_and_enabled() {
     for address in [GRACE, "alan@example.org", "mallory@example.net"] {
         signed_in(&app, address).await;
     }
-    app.services().admin.disable(&"alan@example.org").await.expect("an account");
+    app.services().admin.accounts().disable(&"alan@example.org").await.expect("an account");
     let fields = ApplicationFields { who: Some(vec!["@example.org".into()]), level: Some(3), ..settings("Wiki") };
     Client::register(&app, fields).await;
     let page = open(&mut browser, "application", &[("id", "Wiki"), ("tab", "people")]).await;
@@ -304,7 +304,7 @@ async fn check_behind_the_proxy_follows_the_path_rules() {
     signed_in(&app, GRACE).await;
     let paths = serde_json::from_str(r#"[{ "path": "/admin", "level": 3 }]"#).expect("a rule");
     let fields = ApplicationFields { paths, ..behind_proxy("Notes", "notes.example.org", 1) };
-    app.services().admin.register_application(&fields).await.expect("an application");
+    app.services().admin.applications().register(&fields).await.expect("an application");
     let grace = [("id", "Notes"), ("person", GRACE)];
     assert_shows(&open(&mut browser, "check", &grace).await, "grace.hopper can open it.");
     let admin_path = [grace[0], grace[1], ("url", "https://notes.example.org/admin")];
@@ -346,14 +346,14 @@ async fn form_that_was_opened_before_another_change_does_not_undo_it() {
     let client = Client::register(&app, settings("Wiki")).await;
     let old_page = open(&mut browser, "settings", &[("id", &client.id)]).await;
     let described = ApplicationFields { description: Some("Handbook".into()), ..ApplicationFields::default() };
-    admin.change_application("Wiki", &described).await.expect("a change");
+    admin.applications().change("Wiki", &described).await.expect("a change");
     let page = browser.submit(&old_page, CHANGE, &[]).await;
     assert_shows(&page, "Nothing was saved");
 
     let stricter = ApplicationFields { level: Some(3), ..ApplicationFields::default() };
-    admin.change_application("Wiki", &stricter).await.expect("a change");
+    admin.applications().change("Wiki", &stricter).await.expect("a change");
     assert_shows(&browser.submit(&page, CHANGE, &[]).await, "The settings were saved.");
-    let saved = admin.application("Wiki").await.expect("an application").application;
+    let saved = admin.applications().get("Wiki").await.expect("an application").application;
     assert_eq!((saved.level, saved.settings.description), (3, described.description));
 }
 
@@ -391,7 +391,7 @@ async fn application_without_a_checked_group_is_added_after_a_step_up() {
     let answer = key.get(&options, &browser.origin, |_| {}).to_string();
     let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     browser.post(&page, ADD_OPENID, &[]).await;
-    let added = app.services().admin.application("Wiki").await.expect("an application").application;
+    let added = app.services().admin.applications().get("Wiki").await.expect("an application").application;
     assert_eq!(added.settings.who, Some(vec!["everyone".to_owned()]));
 }
 
@@ -416,7 +416,8 @@ async fn values_of_a_new_application_include_the_scopes() {
 async fn url_is_accepted_as_a_host_only_if_it_has_nothing_but_the_host() {
     let (app, _rules) = gate::open(Backend::Embedded, &[]).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
-    let hosts = async || app.services().admin.application("Notes").await.expect("Notes").application.settings.hosts;
+    let hosts =
+        async || app.services().admin.applications().get("Notes").await.expect("Notes").application.settings.hosts;
     let mut form = browser.open(NEW_PROXY).await;
     for url in [
         "https://notes.example.org/admin",

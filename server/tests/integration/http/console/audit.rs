@@ -26,9 +26,9 @@ fn sentences(page: &TestResponse) -> Vec<String> {
 async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     let (app, mut browser) = portal().await;
     let admin = app.services().admin.for_command("root");
-    admin.set_display_name(&GRACE, "Grace <b>Hopper").await.expect("a name");
-    admin.disable(&GRACE).await.expect("a change");
-    let id = admin.account(&GRACE).await.expect("an account").id;
+    admin.accounts().set_display_name(&GRACE, "Grace <b>Hopper").await.expect("a name");
+    admin.accounts().disable(&GRACE).await.expect("a change");
+    let id = admin.inspection().account(&GRACE).await.expect("an account").id;
     let path = format!("/admin/audit?account={id}&action=account.disabled");
 
     let page = browser.open(&path).await;
@@ -36,7 +36,7 @@ async fn sentence_links_to_a_person_until_the_account_is_deleted() {
     assert_eq!(page.attributes(".event > p a", "href"), [format!("/admin/people/person?id={id}")]);
     assert_eq!(page.texts("[name=account] [selected]"), ["Grace <b>Hopper (grace.hopper)"]);
 
-    admin.delete_account(&GRACE).await.expect("a deletion");
+    admin.accounts().delete(&GRACE).await.expect("a deletion");
     let page = browser.open(&path).await;
     assert_eq!(sentences(&page), ["root (command line) disabled the account of grace.hopper."]);
     assert!(page.attributes(".event > p a", "href").is_empty());
@@ -48,7 +48,7 @@ async fn renamed_application_is_shown_and_found_by_its_current_name_and_host() {
     let (app, mut browser) = portal().await;
     let id = register_application(&app, "Notes", false).await;
     let renamed = ApplicationFields { name: Some("Handbook".to_owned()), ..ApplicationFields::default() };
-    app.services().admin.change_application(&id, &renamed).await.expect("a change");
+    app.services().admin.applications().change(&id, &renamed).await.expect("a change");
     for query in [&format!("application={id}&action=settings"), "search=HANDB", "search=wiki.example"] {
         let found = sentences(&browser.open(&format!("/admin/audit?{query}")).await);
         assert!(found.len() == 2 && found[1].ends_with("added the application Handbook."), "{query}: {found:?}");
@@ -77,7 +77,7 @@ async fn search_stops_in_a_large_log_and_offers_older_events_while_the_export_is
     let event = |_| audit.event(Action::SignedIn, Actor::ANONYMOUS, None).detail("x".repeat(2_500));
     audit.record_all((0..1_000).map(event).collect()).await.expect("a store");
     // The portal chains events too, and a call that meets it returns early.
-    while app.services().admin.verify_audit_log().await.expect("a store").pending > 0 {
+    while app.services().admin.audit().verify().await.expect("a store").pending > 0 {
         audit.chain_pending().await.expect("a store");
     }
 
@@ -98,6 +98,6 @@ async fn verification_says_how_many_events_it_has_checked() {
     let (app, mut browser) = portal().await;
     let page = browser.open("/admin/audit").await;
     let page = browser.submit(&page, "/forms/admin/audit/verify", &[]).await;
-    let events = app.services().admin.verify_audit_log().await.expect("a store").events;
+    let events = app.services().admin.audit().verify().await.expect("a store").events;
     assert!(page.text().contains(&format!("The audit log is intact. Events checked: {events}.")), "{}", page.text());
 }

@@ -63,7 +63,7 @@ impl Portal {
     }
 
     async fn state(&self, address: &str) -> Option<AccountState> {
-        self.app.services().admin.account(&address).await.ok().map(|account| account.state)
+        self.app.services().admin.inspection().account(&address).await.ok().map(|account| account.state)
     }
 
     /// Returns the titles of the overview's items that lead to the directory.
@@ -151,7 +151,7 @@ async fn page_does_not_reload_while_a_scheduled_run_reads() {
     let mut portal = Portal::open(Role::Administrator, []).await;
     portal.directory.hold();
     let admin = portal.app.services().admin.clone();
-    let run = tokio::spawn(async move { admin.run_directory_if_due().await });
+    let run = tokio::spawn(async move { admin.directory().run_if_due().await });
     portal.directory.wait_for_reads(1).await;
 
     let page = portal.browser.open(PAGE).await;
@@ -277,7 +277,7 @@ async fn release_page_is_filled_in_from_its_link() {
 async fn help_desk_and_auditor_see_the_report_without_controls() {
     for role in [Role::HelpDesk, Role::Auditor] {
         let mut portal = Portal::open(role, [entry(BRUNO, &[]), entry(ADA, &[])]).await;
-        portal.app.services().admin.run_directory(DirectoryRequest::Preview).await.expect("a preview");
+        portal.app.services().admin.directory().run(DirectoryRequest::Preview).await.expect("a preview");
 
         let page = portal.browser.open(PAGE).await;
         for text in [BRUNO, "Conflicts", "Only an administrator can confirm"] {

@@ -22,12 +22,16 @@ const REJECTION: &str = "550 5.1.1 not wanted";
 /// Invites Grace, and returns the URL of her page.
 async fn invite_grace(app: &TestApp) -> String {
     let admin = &app.services().admin;
-    admin.invite(Invitee::new(GRACE.parse().expect("an address"), Language::English)).await.expect("an invitation");
-    format!("/admin/people/person?id={}", admin.account(&GRACE).await.expect("an account").id)
+    admin
+        .invitations()
+        .invite(Invitee::new(GRACE.parse().expect("an address"), Language::English))
+        .await
+        .expect("an invitation");
+    format!("/admin/people/person?id={}", admin.inspection().account(&GRACE).await.expect("an account").id)
 }
 
 async fn wait_for_last_email(app: &TestApp, condition: impl Fn(LastEmail) -> bool) {
-    let last_email = async || app.services().admin.account(&GRACE).await.expect("an account").last_email;
+    let last_email = async || app.services().admin.inspection().account(&GRACE).await.expect("an account").last_email;
     wait::until("the result of the last email", async || last_email().await.is_some_and(&condition)).await;
 }
 
@@ -49,7 +53,7 @@ async fn invitation_rejected_with_550_shows_the_reply_until_it_is_sent_again() {
     assert_eq!(browser.open(&person).await.texts(".last-email samp"), [REJECTION]);
 
     app.mail.set_behavior(SmtpBehavior::Accepts);
-    app.services().admin.resend_invitation(&GRACE.parse().expect("an address")).await.expect("an invitation");
+    app.services().admin.invitations().resend(&GRACE.parse().expect("an address")).await.expect("an invitation");
     wait_for_last_email(&app, |email| email.status == EmailStatus::Sent).await;
     assert!(browser.open("/admin/people?status=rejected").await.texts("tbody tr").is_empty());
     assert!(browser.open(&person).await.text().contains("Accepted by the mail server"));
@@ -87,7 +91,7 @@ async fn test_email_reports_the_reply_and_is_audited() {
     assert!(send_test(&mut browser, "nobody").await.text().contains("That did not work"));
 
     let query = AuditQuery { action: Some("email.test_sent".to_owned()), ..AuditQuery::default() };
-    let events = app.services().admin.audit_events(&query, None).await.expect("events").items;
+    let events = app.services().admin.audit().events(&query, None).await.expect("events").items;
     let mut addresses: Vec<_> = events.iter().filter_map(|event| event.address.as_deref()).collect();
     addresses.sort_unstable();
     assert_eq!(addresses, ["nobody@example.net", "postmaster@example.net"]);
@@ -118,7 +122,7 @@ async fn auditor_can_neither_see_nor_submit_the_test_forms() {
         let response = browser.post_form(form, &[field]).await;
         assert!(browser.follow(response).await.text().contains("You do not have permission"), "{form}");
     }
-    assert_eq!(app.services().admin.mail_status().await.expect("a status").tested_at, None);
+    assert_eq!(app.services().admin.email().status().await.expect("a status").tested_at, None);
 }
 
 #[tokio::test]

@@ -16,7 +16,7 @@ const DELETE: &str = "/forms/admin/groups/delete";
 
 async fn create_group(app: &TestApp, name: &str) -> String {
     let fields = GroupFields { name: Some(name.into()), description: None };
-    app.services().admin.create_group(&fields).await.expect("a group").id
+    app.services().admin.groups().create(&fields).await.expect("a group").id
 }
 
 /// Returns a portal in which Grace is in `staff`, the browser of its administrator, and the id of the group.
@@ -24,7 +24,7 @@ async fn portal_with_staff() -> (TestApp, Browser, String) {
     let app = TestApp::open(Backend::Embedded).await;
     signed_in(&app, GRACE).await;
     let id = create_group(&app, "staff").await;
-    app.services().admin.add_to_group(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
+    app.services().admin.groups().add_member(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
     let browser = operator(&app, Some(Administrator)).await;
     (app, browser, id)
 }
@@ -34,7 +34,7 @@ fn admitting_staff(name: &str) -> ApplicationFields {
 }
 
 async fn group_names(app: &TestApp) -> Vec<String> {
-    app.services().admin.groups().await.expect("groups").into_iter().map(|group| group.name).collect()
+    app.services().admin.groups().list().await.expect("groups").into_iter().map(|group| group.name).collect()
 }
 
 #[tokio::test]
@@ -64,7 +64,7 @@ async fn only_administrators_get_the_controls_pages_and_forms_that_change_groups
 #[tokio::test]
 async fn renamed_group_keeps_its_url_members_and_applications() {
     let (app, mut browser, id) = portal_with_staff().await;
-    app.services().admin.register_application(&admitting_staff("Wiki")).await.expect("an application");
+    app.services().admin.applications().register(&admitting_staff("Wiki")).await.expect("an application");
     let form = browser.open(&format!("/admin/groups/edit?id={id}")).await;
     let page = browser.submit(&form, CHANGE, &[("name", "team")]).await;
     page.page(200, "team");
@@ -113,7 +113,7 @@ async fn deletion_names_the_members_and_cannot_reach_a_new_group_of_the_same_nam
 #[tokio::test]
 async fn group_that_an_application_admits_is_not_offered_for_deletion() {
     let (app, mut browser, id) = portal_with_staff().await;
-    app.services().admin.register_application(&admitting_staff("Wiki")).await.expect("an application");
+    app.services().admin.applications().register(&admitting_staff("Wiki")).await.expect("an application");
     let page = browser.open(&format!("/admin/groups/delete?id={id}")).await;
     assert!(!page.has_form(DELETE));
     assert_eq!(page.texts("main a.named"), ["Wiki"]);
@@ -133,7 +133,7 @@ async fn group_in_a_file_can_be_described_but_not_renamed() {
 #[tokio::test]
 async fn person_picker_searches_and_does_not_offer_members() {
     let (app, mut browser, id) = portal_with_staff().await;
-    let grace = app.services().admin.account(&GRACE).await.expect("an account").id;
+    let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account").id;
     let path = format!("/admin/groups/add-people?id={id}");
     let page = browser.open(&path).await;
     assert_eq!(page.attributes("input[name=person]", "value").len(), 2);

@@ -28,7 +28,7 @@ async fn problems(browser: &mut Browser) -> Vec<String> {
 
 async fn invite(app: &TestApp, address: &str) {
     let invitee = Invitee::new(address.parse().expect("an address"), Language::English);
-    app.services().admin.invite(invitee).await.expect("an invitation");
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
 }
 
 /// Returns the text and the target of each link that matches.
@@ -43,7 +43,7 @@ async fn figures_agree_with_the_lists_that_they_link_to() {
     for name in ["bruno", "carmen", "leaver"] {
         signed_in(&app, &format!("{name}@example.org")).await;
     }
-    app.services().admin.disable(&"leaver@example.org").await.expect("an account");
+    app.services().admin.accounts().disable(&"leaver@example.org").await.expect("an account");
     for name in ["dmitri", "elin", "farah"] {
         invite(&app, &format!("{name}@example.org")).await;
     }
@@ -133,15 +133,15 @@ async fn second_administrator_counts_only_with_a_confirmed_key() {
     let admin = &app.services().admin;
     let mut grace = signed_in(&app, GRACE).await;
     add_key(&mut grace, &mut Authenticator::new(2)).await;
-    admin.grant_role(&GRACE, Role::Administrator, None).await.expect("a role");
-    let account = admin.account(&GRACE).await.expect("an account");
+    admin.accounts().grant_role(&GRACE, Role::Administrator, None).await.expect("a role");
+    let account = admin.inspection().account(&GRACE).await.expect("an account");
     let expected = ("Confirm a key".to_owned(), format!("/admin/people/person?id={}", account.id));
     assert_eq!(links(&browser.open("/admin").await, ".overview .item a"), [expected]);
 
     let fingerprint = account.factors.iter().find_map(|factor| factor.fingerprint.as_deref()).expect("a key");
-    admin.approve_key(&GRACE, fingerprint).await.expect("a key");
+    admin.accounts().approve_key(&GRACE, fingerprint).await.expect("a key");
     assert_eq!(problems(&mut browser).await.len(), 0);
-    admin.disable(&GRACE).await.expect("an account");
+    admin.accounts().disable(&GRACE).await.expect("an account");
     assert_eq!(problems(&mut browser).await, [SINGLE_ADMINISTRATOR]);
 }
 
@@ -151,7 +151,7 @@ async fn rejected_invitation_needs_attention() {
     let mut browser = operator(&app, Some(Role::Auditor)).await;
     app.mail.set_behavior(SmtpBehavior::RejectsRecipient(550));
     invite(&app, GRACE).await;
-    while app.services().admin.rejected_invitations().await.expect("a store").count == 0 {
+    while app.services().admin.inspection().rejected_invitations().await.expect("a store").count == 0 {
         tokio::time::sleep(POLL_INTERVAL).await;
     }
     assert_eq!(problems(&mut browser).await, ["An invitation was rejected"]);
@@ -190,7 +190,7 @@ async fn audit_log_near_its_limit_needs_attention() {
     assert_eq!(problems(&mut browser).await.len(), 0);
     let services = app.services();
     while services.audit.usage().await.expect("a store").warning(None).is_none() {
-        let events = (0..10).map(|_| services.admin.event(Action::SignedIn)).collect();
+        let events = (0..10).map(|_| services.admin.operator().event(Action::SignedIn)).collect();
         services.audit.record_all(events).await.expect("a store");
         services.audit.chain_pending().await.expect("a store");
     }
@@ -210,7 +210,7 @@ async fn refused_page_says_why_within_the_console() {
         assert_eq!(page.texts(".sidebar").len(), 1, "{path}");
     }
 
-    app.services().admin.revoke_role(&ADA).await.expect("a role");
+    app.services().admin.accounts().revoke_role(&ADA).await.expect("a role");
     let page = browser.open("/admin").await;
     page.page(403, "You do not have access to this page");
     assert_eq!(page.texts(".sidebar").len(), 0);

@@ -23,15 +23,15 @@ async fn portal(role: Role) -> (TestApp, Browser) {
 }
 
 async fn import(app: &TestApp, file: &str) {
-    app.services().admin.import_invitations(file, &[], Language::English).await.expect("invitations");
+    app.services().admin.invitations().import(file, &[], Language::English).await.expect("invitations");
 }
 
 async fn id_of(app: &TestApp, account: &str) -> String {
-    app.services().admin.account(&account).await.expect("an account").id
+    app.services().admin.inspection().account(&account).await.expect("an account").id
 }
 
 async fn is_disabled(app: &TestApp, account: &str) -> bool {
-    app.services().admin.account(&account).await.expect("an account").disabled_at.is_some()
+    app.services().admin.inspection().account(&account).await.expect("an account").disabled_at.is_some()
 }
 
 async fn follow_link(browser: &mut Browser, page: &TestResponse, selector: &str) -> TestResponse {
@@ -123,7 +123,7 @@ async fn permission_is_checked_for_each_person_when_the_form_is_posted() {
     signed_in(&app, "colleague@example.org").await;
     let page = browser.open("/admin/people/change?action=disable&all=yes").await;
     assert_eq!(page.texts("h1"), ["Disable 2 people?"]);
-    app.services().admin.grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
+    app.services().admin.accounts().grant_role(&GRACE, Role::Auditor, None).await.expect("a role");
 
     let result = browser.submit(&page, CHANGE, &[]).await;
     assert_eq!(result.texts(NAMES), ["grace.hopper", "colleague"]);
@@ -148,7 +148,7 @@ async fn selection_survives_a_refusal_and_a_step_up() {
     let page = browser.submit(&challenge, "/forms/step-up/security-key", &[("answer", &answer)]).await;
     let result = browser.submit(&page, CHANGE, &[("to", "staff")]).await;
     assert_eq!(result.texts(NAMES), ["carmen"]);
-    assert_eq!(app.services().admin.account(&carmen).await.expect("an account").groups.len(), 1);
+    assert_eq!(app.services().admin.inspection().account(&carmen).await.expect("an account").groups.len(), 1);
 }
 
 #[tokio::test]
@@ -179,12 +179,12 @@ async fn import_is_previewed_and_then_does_what_the_preview_said() {
     assert_eq!(page.texts("tbody .pill"), ["New", "Invited before"]);
     assert_eq!(page.texts("main .tags li"), ["sales (2)", "staff (2)", "sales", "interns (1)", "office"]);
     assert!(page.texts("main .points li")[0].starts_with("grace.hopper@example.org: Skipped"));
-    assert!(admin.account(&"new@example.org").await.is_err());
-    assert_eq!(admin.groups().await.expect("groups").len(), 2);
+    assert!(admin.inspection().account(&"new@example.org").await.is_err());
+    assert_eq!(admin.groups().list().await.expect("groups").len(), 2);
 
     let list = browser.submit(&page, IMPORT, &[]).await;
     assert!(list.texts("main .note")[0].contains("Invited: 2."), "{}", list.text());
-    let nina = admin.account(&"new@example.org").await.expect("an account");
+    let nina = admin.inspection().account(&"new@example.org").await.expect("an account");
     assert_eq!((nina.display_name.as_deref(), nina.groups.len()), (Some("Nina \"N\" <&>"), 2));
 }
 
@@ -205,12 +205,12 @@ async fn import_that_would_differ_from_its_preview_is_previewed_again() {
     let admin = &app.services().admin;
     let page = browser.post_form(PREVIEW, &[("file", FILE)]).await;
     assert_eq!(page.texts("h1"), ["Invite 1 person?"]);
-    admin.revoke_invitation(&"earlier@example.org".parse().expect("an address")).await.expect("an invitation");
+    admin.invitations().revoke(&"earlier@example.org".parse().expect("an address")).await.expect("an invitation");
 
     let page = browser.post(&page, IMPORT, &[]).await;
     assert_eq!(page.texts("h1"), ["Invite 2 people?"]);
     assert!(page.text().contains("the result would differ"), "{}", page.text());
-    assert!(admin.invitations(None).await.expect("invitations").items.is_empty());
+    assert!(admin.invitations().list(None).await.expect("invitations").items.is_empty());
 
     let list = browser.submit(&page, IMPORT, &[]).await;
     assert!(list.text().contains("Invited: 2."), "{}", list.text());

@@ -28,7 +28,7 @@ async fn portal(role: Role) -> (TestApp, Browser, Owner) {
 }
 
 async fn account(app: &TestApp) -> AccountView {
-    app.services().admin.account(&GRACE).await.expect("an account")
+    app.services().admin.inspection().account(&GRACE).await.expect("an account")
 }
 
 fn group(name: &str) -> GroupName {
@@ -63,7 +63,7 @@ async fn person_without_a_passkey_cannot_sign_in_while_the_mail_server_is_down()
     app.mail.stop().await;
     // The failure concerns somebody else, so only the state of the process shows it.
     let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
-    app.services().admin.invite(invitee).await.expect("an invitation");
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
     let grace = wait_for_status(&mut browser, "the mail server is not working").await;
     assert!(grace.contains("grace.hopper cannot sign in."), "{grace}");
     let ada = status(&browser.open(&format!("/admin/people/person?id={ADA}")).await);
@@ -137,13 +137,13 @@ async fn recovery_that_removes_no_factor_names_those_that_remain() {
 async fn each_application_says_why_it_is_allowed_or_refused() {
     let (app, mut browser, _) = portal(Role::Auditor).await;
     let admin = &app.services().admin;
-    admin.add_to_group(&GRACE, &group("staff")).await.expect("a group");
-    admin.add_to_group(&ADA, &group("it")).await.expect("a group");
+    admin.groups().add_member(&GRACE, &group("staff")).await.expect("a group");
+    admin.groups().add_member(&ADA, &group("it")).await.expect("a group");
     for (name, who, level) in
         [("Chat", "everyone", 1), ("Git", "group:it", 2), ("Payroll", "group:staff", 3), ("Wiki", "group:staff", 2)]
     {
         let fields = ApplicationFields { who: Some(vec![who.into()]), level: Some(level), ..application_fields(name) };
-        admin.register_application(&fields).await.expect("an application");
+        admin.applications().register(&fields).await.expect("an application");
     }
     let page = browser.open(&format!("{PAGE}&tab=applications&url=shop.example.org")).await;
     let reasons = ["Allowed for everyone with an account", "Not in it", "Needs a passkey", "Allowed through staff"];
@@ -157,17 +157,17 @@ async fn each_application_says_why_it_is_allowed_or_refused() {
 async fn groups_form_applies_only_its_own_changes_and_audits_each() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
     let admin = &app.services().admin;
-    admin.add_to_group(&GRACE, &group("interns")).await.expect("a group");
-    admin.add_to_group(&ADA, &group("staff")).await.expect("a group");
+    admin.groups().add_member(&GRACE, &group("interns")).await.expect("a group");
+    admin.groups().add_member(&ADA, &group("staff")).await.expect("a group");
     let form = browser.open("/admin/people/person/groups?id=grace.hopper").await;
     assert_eq!(form.attributes("[name=shown]", "value"), ["interns"]);
-    admin.add_to_group(&GRACE, &group("finance")).await.expect("a group");
+    admin.groups().add_member(&GRACE, &group("finance")).await.expect("a group");
 
     let fields = [("id", GRACE), ("shown", "interns"), ("group", "staff")];
     let response = browser.post_form(SET_GROUPS, &fields).await;
     assert!(browser.follow(response).await.text().contains("was added to staff and removed from interns."));
     assert_eq!(account(&app).await.groups, [group("finance"), group("staff")]);
-    let events = admin.audit_events(&AuditQuery::default(), None).await.expect("events").items;
+    let events = admin.audit().events(&AuditQuery::default(), None).await.expect("events").items;
     let details: Vec<_> = events.iter().take(2).map(|event| event.detail.as_deref()).collect();
     assert_eq!(details, [Some("staff"), Some("interns")]);
 }
@@ -176,7 +176,7 @@ async fn groups_form_applies_only_its_own_changes_and_audits_each() {
 async fn invitation_is_resent_revoked_and_sent_anew_on_the_persons_page() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
     let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
-    app.services().admin.invite(invitee).await.expect("an invitation");
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
     let page = browser.open("/admin/people/person?id=new@example.org").await;
     assert!(status(&page).contains("The invitation is valid until"));
     let page = browser.submit(&page, CHANGE, &[]).await;
@@ -231,7 +231,7 @@ async fn diagnosis_of_the_api_reports_that_the_mail_server_is_down() {
     let token = create_token(&mut browser, Role::HelpDesk).await;
     app.mail.stop().await;
     let invitee = Invitee::new("new@example.org".parse().expect("an address"), Language::English);
-    app.services().admin.invite(invitee).await.expect("an invitation");
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
     wait_for_status(&mut browser, "the mail server is not working").await;
     let response = call(&app, &token, &Method::GET, "/accounts/grace.hopper/diagnosis", &Value::Null).await;
     let diagnosis = response.expect(200);
@@ -258,7 +258,7 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
     let app = TestApp::open(Backend::Embedded).await;
     Owner::sign_up(&app, GRACE).await;
     let (mut browser, mut key) = operator_with_key(&app, Some(Role::Administrator)).await;
-    app.services().admin.add_to_group(&ADA, &group("staff")).await.expect("a group");
+    app.services().admin.groups().add_member(&ADA, &group("staff")).await.expect("a group");
     app.advance(STALE_SECS);
     let interrupted = browser.post_form(SET_GROUPS, &[("id", GRACE), ("group", "staff")]).await;
     let challenge = browser.follow(interrupted).await;
@@ -273,7 +273,7 @@ async fn step_up_names_the_groups_to_join_and_resumes_the_form() {
 #[tokio::test]
 async fn leaving_a_group_that_was_renamed_meanwhile_is_refused_and_not_reported_as_done() {
     let (app, mut browser, _) = portal(Role::Administrator).await;
-    app.services().admin.add_to_group(&GRACE, &group("trainees")).await.expect("a group");
+    app.services().admin.groups().add_member(&GRACE, &group("trainees")).await.expect("a group");
     let response = browser.post_form(SET_GROUPS, &[("id", GRACE), ("shown", "interns")]).await;
     let text = browser.follow(response).await.text();
     assert!(text.contains("no group") && !text.contains("was removed"), "{text}");

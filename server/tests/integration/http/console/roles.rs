@@ -181,32 +181,33 @@ impl Portal {
         for address in [COLLEAGUE, "unenrolled@example.org", "leaver@example.org"] {
             signed_in(&app, address).await;
         }
-        admin.grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
-        admin.disable(&"leaver@example.org").await.expect("an account");
+        admin.accounts().grant_role(&COLLEAGUE, Auditor, None).await.expect("a role");
+        admin.accounts().disable(&"leaver@example.org").await.expect("an account");
         let invitee = Invitee::new("joiner@example.org".parse().expect("an address"), Language::English);
-        admin.invite(invitee).await.expect("an invitation");
+        admin.invitations().invite(invitee).await.expect("an invitation");
 
-        admin.add_to_group(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
+        admin.groups().add_member(&GRACE, &"staff".parse().expect("a name")).await.expect("a member");
         let interns = GroupFields { name: Some("interns".into()), description: None };
-        let group = admin.create_group(&interns).await.expect("a group").id;
+        let group = admin.groups().create(&interns).await.expect("a group").id;
 
         register_application(&app, "Wiki", false).await;
         let notes = json!({ "name": "Notes", "hosts": ["notes.example.org"], "who": ["group:staff"], "level": 1 });
-        admin.register_application(&serde_json::from_value(notes).expect("settings")).await.expect("an application");
-        let version = admin.application("Notes").await.expect("Notes").application.settings.version();
+        admin.applications().register(&serde_json::from_value(notes).expect("settings")).await.expect("an application");
+        let version = admin.applications().get("Notes").await.expect("Notes").application.settings.version();
         let draft = format!("id=Notes&version={version}&group=staff&level=2&fresh=0");
 
         let seeds = [("TK1", 1), ("HELD", 2), ("ADMIN", 3)]
             .map(|(serial, n)| format!("{serial},{}", format!("4{n}").repeat(20)));
-        admin.import_tokens(seeds.join("\n").into(), String::new().into()).await.expect("tokens");
-        admin.assign_free_token("HELD", &GRACE).await.expect("a token");
-        admin.assign_free_token("ADMIN", &COLLEAGUE).await.expect("a token");
+        admin.hardware_tokens().import(seeds.join("\n").into(), String::new().into()).await.expect("tokens");
+        admin.hardware_tokens().assign_free("HELD", &GRACE).await.expect("a token");
+        admin.hardware_tokens().assign_free("ADMIN", &COLLEAGUE).await.expect("a token");
 
         let mut browser = operator(&app, role).await;
         if let Some(role) = role {
             create_token(&mut browser, role).await;
         }
-        let token = admin.account(&ADA).await.expect("an account").admin_tokens.pop().map(|token| token.id);
+        let token =
+            admin.inspection().account(&ADA).await.expect("an account").admin_tokens.pop().map(|token| token.id);
         let placeholders = [("{group}", group), ("{draft}", draft), ("{token}", token.unwrap_or_default())];
         Self { app, browser, role, placeholders, _rules: rules }
     }
@@ -255,7 +256,7 @@ async fn pages_and_forms_allow_exactly_their_roles() {
             assert_eq!(is_allowed, portal.has_role_among(roles), "{role:?} {path} {fields:?}");
         }
         for (account, limit) in [(GRACE, ALL), (COLLEAGUE, MANAGE)] {
-            let id = portal.app.services().admin.account(&account).await.expect("an account").id;
+            let id = portal.app.services().admin.inspection().account(&account).await.expect("an account").id;
             for (form, field, roles) in PERSON_FORMS {
                 let is_allowed =
                     may_submit(&mut portal.browser, &format!("person/{form}"), &[("id", &id), *field]).await;

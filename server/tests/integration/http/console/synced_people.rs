@@ -36,12 +36,12 @@ impl Portal {
     async fn sync<const N: usize>(&self, entries: [Entry; N]) {
         self.directory.set_entries(entries);
         for request in [DirectoryRequest::Preview, DirectoryRequest::ConfirmPrinted] {
-            Box::pin(self.app.services().admin.run_directory(request)).await.expect("a run");
+            Box::pin(self.app.services().admin.directory().run(request)).await.expect("a run");
         }
     }
 
     async fn account(&self) -> AccountView {
-        self.app.services().admin.account(&"grace.hopper").await.expect("an account")
+        self.app.services().admin.inspection().account(&"grace.hopper").await.expect("an account")
     }
 
     /// Opens the confirmation of an action on Grace, if her page links to one.
@@ -64,7 +64,14 @@ fn entry_with_address(address: &str) -> Entry {
 async fn groups_form_keeps_the_groups_from_the_directory_and_changes_the_others() {
     const SET_GROUPS: &str = "/forms/admin/person/groups";
     let mut portal = Portal::open().await;
-    portal.app.services().admin.add_to_group(&GRACE, &"local".parse().expect("a group")).await.expect("a member");
+    portal
+        .app
+        .services()
+        .admin
+        .groups()
+        .add_member(&GRACE, &"local".parse().expect("a group"))
+        .await
+        .expect("a member");
     let page = portal.administrator.open("/admin/people/person/groups?id=grace.hopper").await;
     assert_eq!(page.attributes("input[name=group]", "value"), ["local"]);
     assert_eq!(page.attributes("input[name=shown]", "value"), ["local"]);

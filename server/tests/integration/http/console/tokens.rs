@@ -19,14 +19,14 @@ async fn portal_with_tokens() -> TestApp {
     signed_in(&app, GRACE).await;
     let admin = &app.services().admin;
     let file = format!("TK1,{}\nTK2,{}", "1".repeat(40), "2".repeat(40));
-    admin.import_tokens(file.into(), String::new().into()).await.expect("a valid file");
-    admin.assign_token("TK1", Some(&GRACE)).await.expect("a free token");
+    admin.hardware_tokens().import(file.into(), String::new().into()).await.expect("a valid file");
+    admin.hardware_tokens().assign("TK1", Some(&GRACE)).await.expect("a free token");
     app
 }
 
 /// Returns each serial number with the user name of its assignee.
 async fn inventory(app: &TestApp) -> Vec<String> {
-    let tokens = app.services().admin.hardware_tokens(None).await.expect("tokens").items;
+    let tokens = app.services().admin.hardware_tokens().list(None).await.expect("tokens").items;
     tokens.into_iter().map(|token| format!("{}:{}", token.serial, token.user.unwrap_or_default())).collect()
 }
 
@@ -52,7 +52,7 @@ async fn each_role_gets_only_the_hardware_token_controls_that_it_can_use() {
 async fn assignment_from_a_persons_page_preselects_them_and_offers_only_free_tokens() {
     let app = portal_with_tokens().await;
     let mut browser = operator(&app, Some(HelpDesk)).await;
-    let grace = app.services().admin.account(&GRACE).await.expect("an account").id;
+    let grace = app.services().admin.inspection().account(&GRACE).await.expect("an account").id;
     let form = browser.open(&format!("/admin/hardware-tokens/assign?person={grace}")).await;
     assert_eq!(form.attributes("select[name=serial] option", "value"), ["", "TK2"]);
     let refused = browser.submit(&form, ASSIGN, &[]).await;
@@ -68,7 +68,7 @@ async fn token_is_taken_only_from_the_person_whom_the_confirmation_named() {
     let mut browser = operator(&app, Some(Administrator)).await;
     let confirmation = browser.open("/admin/hardware-tokens/take-back?id=TK1").await;
     assert_eq!(confirmation.texts("main a.named"), ["grace.hopper"]);
-    app.services().admin.assign_token("TK1", Some(&ADA)).await.expect("a token");
+    app.services().admin.hardware_tokens().assign("TK1", Some(&ADA)).await.expect("a token");
     let page = browser.submit(&confirmation, TAKE_BACK, &[]).await;
     assert!(page.text().contains("This person no longer has the token."), "{}", page.text());
     browser.post_form(ASSIGN, &[("serial", "TK1"), ("account", GRACE)]).await;

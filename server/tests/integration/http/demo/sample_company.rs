@@ -148,12 +148,12 @@ async fn changed_employee_is_reported_until_a_reset() {
         assert!(page.flash_message().is_some_and(|note| note.contains("The employee cannot sign in")), "{page:?}");
         assert_eq!(page.texts("a[href='/sample-company/reset']"), ["Reset the sample company"]);
     };
-    admin.disable(&ZOE).await.expect("an account");
+    admin.accounts().disable(&ZOE).await.expect("an account");
     assert_reported().await;
-    admin.enable(&ZOE).await.expect("an account");
-    admin.reset_factors(&ZOE).await.expect("an account");
+    admin.accounts().enable(&ZOE).await.expect("an account");
+    admin.accounts().reset_factors(&ZOE).await.expect("an account");
     assert_reported().await;
-    admin.delete_account(&ZOE).await.expect("an account");
+    admin.accounts().delete(&ZOE).await.expect("an account");
     assert_reported().await;
 
     reset(&mut browser).await;
@@ -198,7 +198,7 @@ async fn own_account_signs_in_to_a_sample_application_steps_up_and_signs_out() {
     arrive(&mut browser, back).await.page(200, "You are not signed in here");
     assert_eq!(browser.open("/account").await.path, "/sign-in");
 
-    app.services().admin.remove_application("Canteen").await.expect("an application");
+    app.services().admin.applications().remove("Canteen").await.expect("an application");
     assert_shows(&browser.open("/sample-application?id=canteen").await, "This sample application was deleted");
 }
 
@@ -210,7 +210,10 @@ async fn looking_at_pages_creates_nothing() {
         browser.open(path).await.page(200, "Alder & Finch");
     }
     assert!(browser.open("/admin").await.has_form(CONSOLE));
-    assert_eq!(app.services().admin.accounts(&AccountQuery::default(), None).await.expect("a list").total, 0);
+    assert_eq!(
+        app.services().admin.inspection().accounts(&AccountQuery::default(), None).await.expect("a list").total,
+        0
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -46,7 +46,7 @@ async fn full_disk_fails_only_changes_and_only_until_there_is_space() {
         assert_eq!(app.browser().get("/healthz").await.status, 200);
         let reason = app.browser().get("/readyz").await.expect(503)["reason"].to_string();
         assert!(reason.contains("read-only until its disk accepts writes"), "{reason}");
-        let diagnosis = app.services().admin.diagnose(&ADA, None, None).await.expect("a diagnosis");
+        let diagnosis = app.services().admin.diagnosis().diagnose(&ADA, None, None).await.expect("a diagnosis");
         assert!(matches!(diagnosis.reasons[..], [Reason::StoreUnhealthy { .. }]), "{diagnosis:?}");
     }
 

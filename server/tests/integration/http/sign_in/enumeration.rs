@@ -88,7 +88,7 @@ async fn store_with_accounts() -> Arc<RecordingStore> {
             assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
         }
     }
-    portal.portal.admin.disable(&DISABLED).await.expect("an account");
+    portal.portal.admin.accounts().disable(&DISABLED).await.expect("an account");
     store
 }
 

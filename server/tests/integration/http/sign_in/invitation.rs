@@ -15,7 +15,7 @@ const ACCEPT: &str = "/forms/invitation";
 async fn invite(app: &TestApp) -> String {
     let invitee = Invitee::new(ADA.parse().expect("an address"), Language::English);
     let invitee = Invitee { display_name: Some("Ada".to_owned()), ..invitee };
-    app.services().admin.invite(invitee).await.expect("an invitation");
+    app.services().admin.invitations().invite(invitee).await.expect("an invitation");
     emailed_link(app, ADA, "You are invited").await
 }
 
@@ -64,7 +64,7 @@ async fn revoked_link_asks_for_a_new_invitation_and_signs_nobody_out() {
     let link = invite(&app).await;
     let mut browser = signed_in(&app, GRACE).await;
     let page = browser.open(&link).await;
-    app.services().admin.revoke_invitation(&ADA.parse().expect("an address")).await.expect("an invitation");
+    app.services().admin.invitations().revoke(&ADA.parse().expect("an address")).await.expect("an invitation");
     browser.submit(&page, ACCEPT, &[]).await.page(200, "This link no longer works");
     for path in [&*link, "/invitation", "/invitation?ticket=%00"] {
         browser.open(path).await.page(200, "This link no longer works");

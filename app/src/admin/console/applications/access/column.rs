@@ -8,7 +8,7 @@ use super::words::{announcement, level_and_age, rules_table, uncounted, who_tags
 use crate::admin::console::Frame;
 use crate::admin::console::applications::page::can_change;
 use crate::admin::console::components::{Banner, Hidden, Panel, Section, url};
-use crate::admin::{AdminService, ApplicationView, ConnectionKind, LevelCoverage, Result};
+use crate::admin::{Administration, ApplicationView, ConnectionKind, LevelCoverage, Result};
 use crate::ui::prelude::*;
 
 /// What [`access_column`] shows besides the application.
@@ -21,10 +21,10 @@ pub struct Access {
 impl Access {
     /// # Errors
     /// Fails if the operator may not read accounts.
-    pub async fn load(admin: &AdminService, application: &ApplicationView) -> Result<Self> {
+    pub async fn load(admin: &Administration, application: &ApplicationView) -> Result<Self> {
         Ok(Self {
-            candidates: Candidates { groups: admin.groups().await?, ..Candidates::default() },
-            coverage: admin.level_coverage(&application.id).await?,
+            candidates: Candidates { groups: admin.groups().list().await?, ..Candidates::default() },
+            coverage: admin.applications().level_coverage(&application.id).await?,
         })
     }
 }

@@ -6,7 +6,7 @@ use postern_core::rules::gate::PathPrefix;
 use serde::{Deserialize, Serialize};
 
 use super::words::Entry;
-use crate::admin::{AdminRefusal, AdminService, ApplicationView, Result};
+use crate::admin::{Administration, ApplicationRefusal, ApplicationView, RequestRefusal, Result};
 use crate::applications::{ApplicationFields, InvalidField, MAX_MEMBERS, PathRuleFields};
 use crate::ui::path::Page;
 
@@ -150,9 +150,9 @@ impl Draft {
     /// # Errors
     /// `ApplicationChangedMeanwhile` unless the draft was made for these settings. A field that is missing or that
     /// contradicts another is refused, because a default could open something.
-    pub async fn settings(&self, admin: &AdminService, application: &ApplicationView) -> Result<ApplicationFields> {
+    pub async fn settings(&self, admin: &Administration, application: &ApplicationView) -> Result<ApplicationFields> {
         if self.version != application.settings.version() {
-            return Err(AdminRefusal::ApplicationChangedMeanwhile.into());
+            return Err(ApplicationRefusal::ChangedMeanwhile.into());
         }
         let unchanged = ApplicationFields::default();
         Ok(match self.change {
@@ -168,7 +168,7 @@ impl Draft {
                 let mut rules = self.other_rules(application)?;
                 let position = self.position.or(self.rule).unwrap_or_else(|| position_for(&rule, &rules));
                 if position > rules.len() {
-                    return Err(AdminRefusal::invalid("position").into());
+                    return Err(RequestRefusal::invalid("position").into());
                 }
                 rules.insert(position, rule);
                 ApplicationFields { paths: Some(rules), ..unchanged }
@@ -178,12 +178,12 @@ impl Draft {
         })
     }
 
-    fn level(&self) -> Result<u8, AdminRefusal> {
-        self.level.ok_or(AdminRefusal::InvalidApplication(InvalidField::Level))
+    fn level(&self) -> Result<u8, ApplicationRefusal> {
+        self.level.ok_or(ApplicationRefusal::Invalid(InvalidField::Level))
     }
 
-    fn fresh(&self) -> Result<u64, AdminRefusal> {
-        self.fresh.ok_or(AdminRefusal::InvalidApplication(InvalidField::Fresh))
+    fn fresh(&self) -> Result<u64, ApplicationRefusal> {
+        self.fresh.ok_or(ApplicationRefusal::Invalid(InvalidField::Fresh))
     }
 
     /// Returns the freshness that the form shows.
@@ -191,29 +191,29 @@ impl Draft {
         Duration::from_secs(self.fresh.unwrap_or_default())
     }
 
-    async fn who(&self, admin: &AdminService, application: &ApplicationView) -> Result<Vec<String>> {
+    async fn who(&self, admin: &Administration, application: &ApplicationView) -> Result<Vec<String>> {
         let saved = self.saved_who(application);
         let mut who = Vec::from_iter(self.everyone.then(|| Entry::Everyone.to_string()));
         who.extend(self.group.iter().map(|name| Entry::Group(name).to_string()));
         who.extend(self.domain.iter().map(|domain| Entry::Domain(domain).to_string()));
         for position in &self.keep {
-            who.push(saved.get(*position).ok_or_else(|| AdminRefusal::invalid("keep"))?.clone());
+            who.push(saved.get(*position).ok_or_else(|| RequestRefusal::invalid("keep"))?.clone());
         }
-        let people = admin.account_summaries(&self.person).await?;
+        let people = admin.inspection().account_summaries(&self.person).await?;
         if people.len() < self.person.len() {
-            return Err(AdminRefusal::NoAccount.into());
+            return Err(RequestRefusal::NoAccount.into());
         }
         who.extend(people.into_iter().map(|person| person.address.ascii_address));
         if who.len() > MAX_MEMBERS {
-            return Err(AdminRefusal::InvalidApplication(InvalidField::Who).into());
+            return Err(ApplicationRefusal::Invalid(InvalidField::Who).into());
         }
         // The order of the checkboxes is no change.
         who.sort_by_key(|entry| saved.iter().position(|it| it == entry).unwrap_or(usize::MAX));
         Ok(who)
     }
 
-    fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields, AdminRefusal> {
-        let path = PathPrefix::parse(self.path.trim()).map_err(|_| AdminRefusal::invalid("path"))?;
+    fn path_rule(&self, who: Vec<String>) -> Result<PathRuleFields, RequestRefusal> {
+        let path = PathPrefix::parse(self.path.trim()).map_err(|_| RequestRefusal::invalid("path"))?;
         let level = Some(self.level()?).filter(|level| *level != INHERITED_LEVEL);
         let fresh = Some(self.fresh()?).filter(|secs| *secs != NO_FRESHNESS_LIMIT);
         let rule = PathRuleFields {
@@ -229,19 +229,19 @@ impl Draft {
             Some(RuleAudience::Anyone) if who.is_empty() && level.is_none() && fresh.is_none() => {
                 Ok(PathRuleFields { public: true, ..rule })
             }
-            _ => Err(AdminRefusal::invalid("admits")),
+            _ => Err(RequestRefusal::invalid("admits")),
         }
     }
 
     /// Returns the saved rules, without the one that this draft is about.
-    fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, AdminRefusal> {
+    fn other_rules(&self, application: &ApplicationView) -> Result<Vec<PathRuleFields>, RequestRefusal> {
         let mut rules = application.settings.paths.clone().unwrap_or_default();
         match self.rule {
             Some(position) if position < rules.len() => {
                 rules.remove(position);
             }
             None if self.change == ChangeKind::Rule => {}
-            _ => return Err(AdminRefusal::invalid("rule")),
+            _ => return Err(RequestRefusal::invalid("rule")),
         }
         Ok(rules)
     }

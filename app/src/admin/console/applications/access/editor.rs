@@ -12,7 +12,9 @@ use crate::admin::console::components::{
     CheckboxChip, ConsolePage, Fieldset, Panel, RadioCard, SCRIPTS, Select, application_url,
 };
 use crate::admin::console::{Frame, load};
-use crate::admin::{AdminRefusal, AdminService, ApplicationView, ConnectionKind, Result};
+use crate::admin::{
+    AdminRefusal, Administration, ApplicationRefusal, ApplicationView, ConnectionKind, RequestRefusal, Result,
+};
 use crate::ui::prelude::*;
 
 /// The methods that are offered, besides those that a rule has.
@@ -22,26 +24,26 @@ pub fn routes() -> Routes {
     Routes::new().page(Page::AdminPathRule, || load(Page::AdminPathRule, load_page))
 }
 
-async fn load_page(admin: AdminService, frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     let (link, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
+        return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
     }
     if application.connection != ConnectionKind::ReverseProxy {
-        return Err(AdminRefusal::NoApplication.into());
+        return Err(ApplicationRefusal::NotFound.into());
     }
     let draft = Draft::of_rule(&application, link.rule);
     // Another rule may have taken this position.
     if link.rule.is_some() && (link.version != draft.version || draft.saved_rule(&application).is_none()) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationChangedMeanwhile));
+        return Ok(back_to(&application, ApplicationRefusal::ChangedMeanwhile));
     }
     reply(&admin, frame, &application, draft, None).await
 }
 
 /// Responds with the form for a draft, and the reason for which it was refused.
 pub async fn reply(
-    admin: &AdminService,
+    admin: &Administration,
     mut frame: Frame,
     application: &ApplicationView,
     draft: Draft,
@@ -84,7 +86,7 @@ pub fn view(frame: Frame, application: &ApplicationView, draft: Draft, candidate
 }
 
 fn rule_form(frame: &Frame, application: &ApplicationView, draft: Draft, candidates: Candidates) -> AnyView {
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::invalid("path"));
+    let refused = frame.flash.refusal_as() == Some(AdminRefusal::Request(RequestRefusal::invalid("path")));
     let label = t!("console-access-path");
     let hint = t!("console-access-path", "hint");
     let path = view! {

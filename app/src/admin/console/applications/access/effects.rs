@@ -10,7 +10,7 @@ use crate::admin::console::components::{
     Banner, Column, EmptyState, Panel, PersonLink, Place, Share, ShareBar, Table, TimeOrNever,
 };
 use crate::admin::{
-    AccountSummary, AdminService, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
+    AccountSummary, Administration, AffectedPeople, AffectedPerson, ApplicationChange, ApplicationView, Impact, Result,
 };
 use crate::applications::{PathRuleFields, Warning};
 use crate::i18n;
@@ -34,13 +34,14 @@ pub struct Review {
 }
 
 impl Review {
-    pub async fn load(admin: &AdminService, draft: &Draft, before: &ApplicationView) -> Result<Self> {
+    pub async fn load(admin: &Administration, draft: &Draft, before: &ApplicationView) -> Result<Self> {
         let settings = draft.settings(admin, before).await?;
-        let ApplicationChange { application, impact, digest, .. } = admin.preview_change(&before.id, &settings).await?;
+        let ApplicationChange { application, impact, digest, .. } =
+            admin.applications().preview_change(&before.id, &settings).await?;
         let lists = [&impact.lose_access, &impact.need_factor, &impact.gain_access, &impact.may_need_email_code];
         let shown = lists.into_iter().flat_map(|people| people.items.iter().take(MAX_SHOWN));
         let ids: Vec<String> = shown.map(|person| person.id.clone()).collect();
-        let people = admin.account_summaries(&ids).await?;
+        let people = admin.inspection().account_summaries(&ids).await?;
         Ok(Self { draft: draft.clone(), before: before.clone(), after: application, impact, digest, people })
     }
 

@@ -10,7 +10,9 @@ use super::words::{Entry, age};
 use crate::admin::console::components::{
     CheckboxChip, Fieldset, GroupPicker, Hidden, PersonPicker, RadioCard, Section, Select, find_people,
 };
-use crate::admin::{AccountPage, AccountSummary, AdminRefusal, AdminService, ApplicationView, GroupView, Result};
+use crate::admin::{
+    AccountPage, AccountSummary, Administration, ApplicationRefusal, ApplicationView, GroupView, Result,
+};
 use crate::applications::{ApplicationFields, DEFAULT_LEVEL, InvalidField, RADIUS_LEVEL};
 use crate::ui::prelude::*;
 
@@ -53,8 +55,8 @@ pub fn parse_initial_fields(
     everyone: &Input,
     groups: &[String],
     level: &Input,
-) -> Result<ApplicationFields, AdminRefusal> {
-    let level = level.text().parse().map_err(|_| AdminRefusal::InvalidApplication(InvalidField::Level))?;
+) -> Result<ApplicationFields, ApplicationRefusal> {
+    let level = level.text().parse().map_err(|_| ApplicationRefusal::Invalid(InvalidField::Level))?;
     let everyone = everyone.is_checked().then_some(Entry::Everyone);
     let who = everyone.into_iter().chain(groups.iter().map(|name| Entry::Group(name)));
     let who = who.map(|entry| entry.to_string()).collect();
@@ -72,12 +74,16 @@ pub struct Candidates {
 }
 
 impl Candidates {
-    pub async fn load(admin: &AdminService, draft: &Draft) -> Result<Self> {
+    pub async fn load(admin: &Administration, draft: &Draft) -> Result<Self> {
         let found = match draft.search.trim() {
             "" => None,
             search => Some(find_people(admin, search).await?),
         };
-        Ok(Self { groups: admin.groups().await?, added: admin.account_summaries(&draft.person).await?, found })
+        Ok(Self {
+            groups: admin.groups().list().await?,
+            added: admin.inspection().account_summaries(&draft.person).await?,
+            found,
+        })
     }
 }
 

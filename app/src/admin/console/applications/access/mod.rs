@@ -28,7 +28,7 @@ pub(super) use words::who_tags;
 
 use self::draft::Draft;
 use crate::admin::console::query_string;
-use crate::admin::{AdminRefusal, AdminService, ApplicationView, Result};
+use crate::admin::{AdminRefusal, Administration, ApplicationView, RequestRefusal, Result};
 use crate::ui::prelude::*;
 
 pub(super) fn routes() -> Routes {
@@ -36,13 +36,13 @@ pub(super) fn routes() -> Routes {
 }
 
 /// Returns the draft in the URL of the page that is being loaded, and its application.
-async fn load_draft(admin: &AdminService) -> Result<(Draft, ApplicationView)> {
-    let draft = Draft::parse(&query_string()).ok_or_else(|| AdminRefusal::invalid("query"))?;
-    let application = admin.application(&draft.id).await?.application;
+async fn load_draft(admin: &Administration) -> Result<(Draft, ApplicationView)> {
+    let draft = Draft::parse(&query_string()).ok_or_else(|| RequestRefusal::invalid("query"))?;
+    let application = admin.applications().get(&draft.id).await?.application;
     Ok((draft, application))
 }
 
 /// Redirects to an application's page, which says why nothing was changed.
-fn back_to(application: &ApplicationView, refusal: AdminRefusal) -> Reply {
-    Reply::flash(refusal, Page::AdminApplication).for_id(&application.id)
+fn back_to(application: &ApplicationView, refusal: impl Into<AdminRefusal>) -> Reply {
+    Reply::flash(refusal.into(), Page::AdminApplication).for_id(&application.id)
 }

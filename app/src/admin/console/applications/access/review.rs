@@ -13,8 +13,10 @@ use crate::admin::console::components::{
     Checkbox, ConsolePage, EmptyState, Form, Panel, RadioCard, SCRIPTS, application_url,
 };
 use crate::admin::console::{Frame, authorize, done, load};
-use crate::admin::reviewed_change::{ChangeReport, LevelStart, ReviewedChange};
-use crate::admin::{AdminRefusal, AdminService, Result, UseCaseError};
+use crate::admin::{
+    AdminError, AdminRefusal, Administration, ApplicationRefusal, ChangeReport, LevelStart, RequestRefusal, Result,
+    ReviewedChange,
+};
 use crate::applications::InvalidField;
 use crate::ui::flash::truncate_fields;
 use crate::ui::prelude::*;
@@ -64,14 +66,14 @@ impl Review {
     }
 }
 
-async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
-    admin.require(ManageAccounts)?;
+async fn load_page(admin: Administration, mut frame: Frame) -> Result<Reply> {
+    admin.operator().require(ManageAccounts)?;
     let (draft, application) = load_draft(&admin).await?;
     if !can_change(&frame, &application) {
-        return Ok(back_to(&application, AdminRefusal::ApplicationReadOnly));
+        return Ok(back_to(&application, ApplicationRefusal::ReadOnly));
     }
     if draft.version != application.settings.version() {
-        return Ok(back_to(&application, AdminRefusal::ApplicationChangedMeanwhile));
+        return Ok(back_to(&application, ApplicationRefusal::ChangedMeanwhile));
     }
     // An error stays for a while, and may be that of another review.
     if frame.flash.is_from(SaveAccess::PATH) && frame.flash.echoed("version") != Some(&draft.version) {
@@ -83,10 +85,10 @@ async fn load_page(admin: AdminService, mut frame: Frame) -> Result<Reply> {
     }
     match Review::load(&admin, &draft, &application).await {
         Ok(review) => Ok(Reply::page(review.question().title, SCRIPTS, view(frame, &review))),
-        Err(UseCaseError::Refused(refusal)) if has_form => {
+        Err(AdminError::Refused(refusal)) if has_form => {
             editor::reply(&admin, frame, &application, draft, Some(refusal)).await
         }
-        Err(UseCaseError::Refused(refusal)) => Ok(back_to(&application, refusal)),
+        Err(AdminError::Refused(refusal)) => Ok(back_to(&application, refusal)),
         Err(error) => Err(error),
     }
 }
@@ -136,7 +138,8 @@ fn start_fields(frame: &Frame, review: &Review) -> AnyView {
     };
     let suggested = announced.map_or(frame.now + NOTICE, |upcoming| upcoming.from);
     let date = frame.entered(SaveAccess::PATH, field!(SaveAccess.date), &suggested.iso_day());
-    let refused = frame.flash.refusal_as() == Some(AdminRefusal::InvalidApplication(InvalidField::LevelFrom));
+    let refused = frame.flash.refusal_as()
+        == Some(AdminRefusal::Application(ApplicationRefusal::Invalid(InvalidField::LevelFrom)));
     let date = view! {
         <TextField name=field!(SaveAccess.date) label=t!("console-access-date") kind="date" value=date refused />
     };
@@ -174,13 +177,16 @@ async fn save_access(draft: Input, digest: Input, start: Input, date: Input, rem
     };
     let refusal = match save(&draft, digest.text(), level_start, remind.is_checked()).await {
         Ok(report) => return Ok(done(Page::AdminApplication, describe_report(&report, draft.change)).for_id(&draft.id)),
-        Err(UseCaseError::Refused(refusal @ AdminRefusal::ApplicationChangedMeanwhile)) => {
+        Err(AdminError::Refused(refusal @ AdminRefusal::Application(ApplicationRefusal::ChangedMeanwhile))) => {
             return Ok(Reply::flash(refusal, Page::AdminApplication).for_id(&draft.id));
         }
-        Err(UseCaseError::Refused(refusal @ (AdminRefusal::Forbidden | AdminRefusal::NoApplication))) => {
+        Err(AdminError::Refused(
+            refusal @ (AdminRefusal::Request(RequestRefusal::Forbidden)
+            | AdminRefusal::Application(ApplicationRefusal::NotFound)),
+        )) => {
             return Err(refusal.into());
         }
-        Err(UseCaseError::Refused(refusal)) => refusal,
+        Err(AdminError::Refused(refusal)) => refusal,
         Err(error) => return Err(error.into()),
     };
     // A draft can be longer than an echoed field, so it returns in the URL, also after a step-up.
@@ -201,11 +207,11 @@ async fn save(
     sends_reminders: bool,
 ) -> Result<ChangeReport> {
     let admin = authorize().await?;
-    admin.require(ManageAccounts)?;
-    let application = admin.application(&draft.id).await?.application;
+    admin.operator().require(ManageAccounts)?;
+    let application = admin.applications().get(&draft.id).await?.application;
     let settings = draft.settings(&admin, &application).await?;
     let change = ReviewedChange { settings, version: &draft.version, digest, start, sends_reminders };
-    admin.save_reviewed_change(&application.id, change).await
+    Ok(admin.applications().save_reviewed_change(&application.id, change).await?)
 }
 
 fn describe_report(report: &ChangeReport, kind: ChangeKind) -> String {

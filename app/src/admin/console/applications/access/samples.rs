@@ -11,7 +11,7 @@ use crate::admin::console::Frame;
 use crate::admin::console::components::ConsolePage;
 use crate::admin::{
     AccountPage, AccountSummary, AdminRefusal, AffectedPeople, AffectedPerson, ApplicationView, ConnectionKind,
-    GroupView, Impact, LevelCoverage,
+    GroupView, Impact, LevelCoverage, RequestRefusal,
 };
 use crate::applications::{ApplicationFields, PathRuleFields, Source};
 use crate::ui::prelude::*;
@@ -33,7 +33,7 @@ pub fn samples(samples: &mut Samples, frame: &Frame) {
         view! { <ConsolePage frame title="Wiki">{column}</ConsolePage> }.into_any()
     });
     add("rule", Page::AdminPathRule, &|frame| {
-        let frame = Frame { flash: AdminRefusal::invalid("path").into(), ..frame };
+        let frame = Frame { flash: AdminRefusal::from(RequestRefusal::invalid("path")).into(), ..frame };
         editor::view(frame, &wiki, Draft::of_rule(&wiki, Some(1)), candidates())
     });
     add("search", Page::AdminReviewAccess, &|frame| {

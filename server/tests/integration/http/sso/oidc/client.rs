@@ -63,7 +63,7 @@ pub fn declare(app: &TestApp, id: &str, secret: Option<&str>, fields: Applicatio
 /// Creates a group without members.
 pub async fn create_group(app: &TestApp, name: &str) {
     let fields = GroupFields { name: Some(name.to_owned()), description: None };
-    app.services().admin.create_group(&fields).await.expect("a new group");
+    app.services().admin.groups().create(&fields).await.expect("a new group");
 }
 
 /// Returns the settings of an application that admits every account at level 1.
@@ -210,7 +210,7 @@ impl Client {
 
     pub async fn register_without_signing_keys(app: &TestApp, fields: ApplicationFields) -> Self {
         let ApplicationCredentials { id, client_secret, .. } =
-            app.services().admin.register_application(&fields).await.expect("valid settings");
+            app.services().admin.applications().register(&fields).await.expect("valid settings");
         let secret = client_secret.as_ref().map_or("", |secret| secret.expose());
         let redirect_uri = fields.redirect_uris.expect("redirect URIs").remove(0);
         Self { redirect_uri, ..Self::new(app.api_client(), &id, secret) }

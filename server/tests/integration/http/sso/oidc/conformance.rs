@@ -54,7 +54,7 @@ mod basic {
             assert_eq!(names(&tokens.claims), expected);
             let times = ["auth_time", "iat", "exp"].map(|name| tokens.claims[name].as_u64());
             assert_eq!(times, [now, now, now + 3600].map(Some));
-            let id = app.services().admin.account(&address).await.expect("an account").id;
+            let id = app.services().admin.inspection().account(&address).await.expect("an account").id;
             assert_eq!([text(&tokens.claims["sub"]), text(&tokens.claims["nonce"])], [&id, "n-0S6_WzA2Mj"]);
             assert_eq!((text(&tokens.header["alg"]), tokens.body["expires_in"].as_u64()), ("RS256", Some(3600)));
             assert_eq!(names(&tokens.body), ["access_token", "expires_in", "id_token", "scope", "token_type"]);
@@ -120,7 +120,7 @@ mod basic {
     #[tokio::test]
     async fn scope_profile_email_address_phone_and_all() {
         let (app, client, mut browser) = portal().await;
-        app.services().admin.set_display_name(&ADA, "Ada Byron").await.expect("an account");
+        app.services().admin.accounts().set_display_name(&ADA, "Ada Byron").await.expect("an account");
         let profile = json!({ "name": "Ada Byron", "preferred_username": "ada.byron" });
         let email = json!({ "email": ADA, "email_verified": true });
         for client in client.in_both_modes() {

@@ -14,7 +14,7 @@ const IDLE: u64 = 62 * MINUTE;
 
 /// Returns the kind and the applications of each of Ada's devices, sorted.
 async fn devices(app: &TestApp) -> Vec<String> {
-    let devices = app.services().admin.account(&ADA).await.expect("an account").devices;
+    let devices = app.services().admin.inspection().account(&ADA).await.expect("an account").devices;
     let mut lines: Vec<_> = devices.iter().map(|it| format!("{}: {}", it.kind, it.applications.join(", "))).collect();
     lines.sort();
     lines
@@ -22,7 +22,7 @@ async fn devices(app: &TestApp) -> Vec<String> {
 
 /// Returns the id of Ada's device that is signed in to this application.
 async fn device_with(app: &TestApp, application: &str) -> String {
-    let devices = app.services().admin.account(&ADA).await.expect("an account").devices;
+    let devices = app.services().admin.inspection().account(&ADA).await.expect("an account").devices;
     devices.into_iter().find(|it| it.applications.iter().any(|name| name == application)).expect("a device").id
 }
 
@@ -280,14 +280,14 @@ async fn operator_signs_out_one_device_of_the_named_account() {
     let mut laptop = signed_in(&app, ADA).await;
     let kept = notes.sign_in(&mut laptop, &[ALL_SCOPES]).await;
     signed_in(&app, GRACE).await;
-    assert!(admin.sign_out_device(&GRACE, device).await.is_err(), "the device is Ada's");
+    assert!(admin.accounts().sign_out_device(&GRACE, device).await.is_err(), "the device is Ada's");
     notes.userinfo(&ended.access).await.expect(200);
 
-    admin.sign_out_device(&ADA, device).await.expect("a device");
+    admin.accounts().sign_out_device(&ADA, device).await.expect("a device");
     notes.assert_revoked(&ended).await;
     receiver.expect_logout(&app, &notes, &ended).await;
     assert_eq!(notes.error(&mut lost, &[SILENT]).await, "login_required");
-    assert!(admin.sign_out_device(&ADA, device).await.is_err(), "it is signed out already");
+    assert!(admin.accounts().sign_out_device(&ADA, device).await.is_err(), "it is signed out already");
     notes.renew(&kept).await;
     notes.code(&mut laptop, &[SILENT]).await;
 }

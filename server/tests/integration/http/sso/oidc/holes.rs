@@ -137,7 +137,7 @@ async fn script_cannot_be_a_target() {
             ApplicationFields { backchannel_logout_uri: Some(uri.into()), ..settings("Evil") },
             ApplicationFields { url: Some(uri.into()), ..settings("Evil") },
         ] {
-            assert!(app.services().admin.register_application(&fields).await.is_err(), "{fields:?}");
+            assert!(app.services().admin.applications().register(&fields).await.is_err(), "{fields:?}");
         }
         for client in client.in_both_modes() {
             assert_error_page(&client.authorize(&mut browser, &[("redirect_uri", uri)]).await);
@@ -154,15 +154,15 @@ async fn refresh_does_not_outlive_rights() {
     let admin = &app.services().admin;
     let staff = "staff".parse();
     let staff = staff.expect("a group name");
-    admin.add_to_group(&ADA, &staff).await.expect("an account");
+    admin.groups().add_member(&ADA, &staff).await.expect("an account");
     let member = client.sign_in(&mut ada, &[ALL_SCOPES]).await;
     let listed = client.sign_in(&mut signed_in(&app, GRACE).await, &[ALL_SCOPES]).await;
-    admin.remove_from_group(&ADA, &staff).await.expect("an account");
+    admin.groups().remove_member(&ADA, &staff).await.expect("an account");
     client.assert_revoked(&member).await;
     let listed = client.renew(&listed).await;
-    admin.disable(&GRACE).await.expect("an account");
+    admin.accounts().disable(&GRACE).await.expect("an account");
     client.assert_revoked(&listed).await;
-    admin.enable(&GRACE).await.expect("an account");
+    admin.accounts().enable(&GRACE).await.expect("an account");
     client.assert_revoked(&listed).await;
 }
 
@@ -210,7 +210,7 @@ async fn request_cannot_be_changed_after_it_was_checked() {
     }
 
     let moved = ApplicationFields { redirect_uris: Some(vec!["https://new.example.org/".into()]), ..settings("Wiki") };
-    app.services().admin.change_application("Wiki", &moved).await.expect("valid settings");
+    app.services().admin.applications().change("Wiki", &moved).await.expect("valid settings");
     assert_error_page(&browser.get(&resume).await);
 }
 

@@ -19,8 +19,8 @@ impl Departure {
     async fn apply(self, app: &TestApp, address: &str) {
         let admin = &app.services().admin;
         match self {
-            Self::Disabled => admin.disable(&address).await.expect("an account"),
-            Self::Deleted => admin.delete_account(&address).await.expect("an account"),
+            Self::Disabled => admin.accounts().disable(&address).await.expect("an account"),
+            Self::Deleted => admin.accounts().delete(&address).await.expect("an account"),
             Self::Reported => {
                 enrol_totp(app, &mut signed_in(app, address).await).await;
                 let mut browser = app.browser();
@@ -99,6 +99,6 @@ async fn logout_is_delivered_while_those_for_a_hanging_application_are_still_wai
     app.advance(1);
     grace.post_form(forms::SIGN_OUT, &[]).await;
     receiver.expect_logout(&app, &notes, &tokens).await;
-    let failures = app.services().admin.application("Hanging").await.expect("an application").refusals;
+    let failures = app.services().admin.applications().get("Hanging").await.expect("an application").refusals;
     assert!(failures.is_empty(), "the logout has waited until a request to the other application failed");
 }

@@ -182,7 +182,7 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
     let mut owner = Owner::sign_up(&app, ADA).await;
     let earlier = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
     let fresh = ApplicationFields { fresh: Some(600), ..settings("Wiki") };
-    app.services().admin.change_application("Wiki", &fresh).await.expect("valid settings");
+    app.services().admin.applications().change("Wiki", &fresh).await.expect("valid settings");
     assert_error(&client.refresh(&earlier.refresh).await, 400, "invalid_grant");
     app.advance(600);
     let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
@@ -202,7 +202,7 @@ async fn freshness_cannot_be_relaxed_by_max_age_or_bypassed_by_refresh() {
 async fn who_admits_addresses_domains_and_groups() {
     let (app, client, mut browser) = portal().await;
     let admin = &app.services().admin;
-    admin.add_to_group(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
+    admin.groups().add_member(&ADA, &"staff".parse().expect("a group name")).await.expect("an account");
     create_group(&app, "payroll").await;
     for (who, is_admitted) in [
         (ADA, true),
@@ -213,7 +213,7 @@ async fn who_admits_addresses_domains_and_groups() {
         ("group:payroll", false),
     ] {
         let fields = ApplicationFields { who: Some(vec![who.into()]), ..settings("Wiki") };
-        admin.change_application("Wiki", &fields).await.expect("valid settings");
+        admin.applications().change("Wiki", &fields).await.expect("valid settings");
         if is_admitted {
             client.code(&mut browser, &[]).await;
         } else {

@@ -127,7 +127,7 @@ async fn recent_code_gives_a_program_no_level_3_from_an_older_key() {
     let tokens = lenient.sign_in_public(&mut owner.browser).await;
     assert_eq!(tokens.claims["acr"], LEVELS[1]);
     let stricter = ApplicationFields { level: Some(3), ..ApplicationFields::default() };
-    app.services().admin.change_application("Terminal", &stricter).await.expect("valid settings");
+    app.services().admin.applications().change("Terminal", &stricter).await.expect("valid settings");
     lenient.assert_revoked(&tokens).await;
 }
 

@@ -39,7 +39,7 @@ async fn refresh_token_survives_its_session_and_expires_30_days_after_its_last_u
     assert_eq!(client.error(&mut browser, &[SILENT]).await, "login_required");
     let mut tokens = client.renew(&first).await;
     pass_email_step(&app, &mut browser, ADA).await.page(200, "Your applications");
-    app.services().admin.set_display_name(&ADA, "Ada").await.expect("an account");
+    app.services().admin.accounts().set_display_name(&ADA, "Ada").await.expect("an account");
     app.services().upkeep.catch_up().await.expect("a store");
     for _ in 0..2 {
         app.advance(30 * DAY - 1);
@@ -125,7 +125,7 @@ async fn reuse_of_a_refresh_token_is_audited_once_with_its_account_and_applicati
     let (app, client, mut browser) = public_portal(Backend::Embedded).await;
     let reuses = async || {
         let query = AuditQuery { application: Some("Board".into()), ..AuditQuery::default() };
-        let mut events = app.services().admin.audit_events(&query, None).await.expect("a store").items;
+        let mut events = app.services().admin.audit().events(&query, None).await.expect("a store").items;
         events.retain(|event| event.action == Action::RefreshTokenReused.name());
         events
     };

@@ -47,9 +47,13 @@ impl Cause {
     async fn apply(self, app: &TestApp, owner: &mut Owner, address: &str) {
         let admin = &app.services().admin;
         match self {
-            Self::Disabled => admin.disable(&address).await.expect("an account"),
+            Self::Disabled => admin.accounts().disable(&address).await.expect("an account"),
             Self::LeftGroup => {
-                admin.remove_from_group(&address, &"staff".parse().expect("a group name")).await.expect("an account");
+                admin
+                    .groups()
+                    .remove_member(&address, &"staff".parse().expect("a group name"))
+                    .await
+                    .expect("an account");
             }
             Self::Reported => {
                 let mut browser = app.browser();
@@ -57,15 +61,19 @@ impl Cause {
                 browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
             }
             Self::FactorRemoved => _ = owner.browser.api_delete("/totp").await.expect(204),
-            Self::FactorsReset => admin.reset_factors(&address).await.expect("an account"),
+            Self::FactorsReset => admin.accounts().reset_factors(&address).await.expect("an account"),
             Self::SignedOut => _ = owner.browser.post_form(forms::SIGN_OUT, &[]).await,
             Self::EndedByOtherSession => {
                 owner.sign_in_again(app, address).await.post_form(forms::END_OTHERS, &[]).await;
             }
-            Self::EndedByOperator => admin.end_all_sessions(&address).await.expect("an account"),
+            Self::EndedByOperator => admin.accounts().end_all_sessions(&address).await.expect("an account"),
             Self::DeviceSignedOut => {
-                let device = admin.account(&address).await.expect("an account").devices.remove(0);
-                admin.sign_out_device(&address, device.id.parse().expect("a handle")).await.expect("a device");
+                let device = admin.inspection().account(&address).await.expect("an account").devices.remove(0);
+                admin
+                    .accounts()
+                    .sign_out_device(&address, device.id.parse().expect("a handle"))
+                    .await
+                    .expect("a device");
             }
             Self::Deleted => _ = owner.browser.post_form(forms::DELETE, &[("address", address)]).await,
         }
@@ -86,7 +94,7 @@ async fn loss_of_access_stops_tokens_at_once_and_sends_a_logout() {
         let address = format!("{cause:?}@example.org").to_lowercase();
         let mut owner = Owner::sign_up(&app, &address).await;
         let staff = "staff".parse().expect("a group name");
-        app.services().admin.add_to_group(&address, &staff).await.expect("an account");
+        app.services().admin.groups().add_member(&address, &staff).await.expect("an account");
         let tokens = client.sign_in(&mut owner.browser, &[ALL_SCOPES]).await;
         let code = client.code(&mut owner.browser, &[]).await;
         cause.apply(&app, &mut owner, &address).await;
@@ -229,7 +237,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
         ApplicationFields { level: Some(2), ..receiver.settings("Notes") },
         ApplicationFields { who: Some(vec![GRACE.into()]), ..receiver.settings("Notes") },
     ] {
-        app.services().admin.change_application("Notes", &stricter).await.expect("valid settings");
+        app.services().admin.applications().change("Notes", &stricter).await.expect("valid settings");
         client.assert_revoked(&tokens).await;
     }
     app.restart().await;
@@ -241,7 +249,7 @@ async fn stricter_settings_stop_tokens_at_once_and_send_logouts_at_the_next_star
 async fn wait_for_refusal(app: &TestApp, status: &str) {
     app.services().upkeep.catch_up().await.expect("a store");
     until("the failure is shown to operators", async || {
-        let refusals = app.services().admin.application("Notes").await.expect("an application").refusals;
+        let refusals = app.services().admin.applications().get("Notes").await.expect("an application").refusals;
         refusals.iter().any(|refusal| refusal.value.as_deref() == Some(status))
     })
     .await;
@@ -260,7 +268,7 @@ async fn logout_that_the_application_refuses_is_not_retried() {
     receiver.status.send_replace(StatusCode::OK);
     // A retry would now be due, and would arrive first.
     app.advance(20);
-    app.services().admin.disable(&GRACE).await.expect("an account");
+    app.services().admin.accounts().disable(&GRACE).await.expect("an account");
     receiver.expect_logout(&app, &client, &next).await;
 }
 

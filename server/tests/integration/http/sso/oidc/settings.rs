@@ -1,6 +1,6 @@
 //! The settings that an application has for itself: scopes, lifetime, http, secrets, and the start of a level.
 
-use postern_app::admin::{AdminRefusal, UseCaseError};
+use postern_app::admin::{AdminError, ApplicationRefusal};
 use postern_app::applications::{ApplicationFields, InvalidField};
 use postern_core::model::Timestamp;
 use serde_json::{Value, json};
@@ -16,7 +16,7 @@ fn fields(settings: Value) -> ApplicationFields {
 }
 
 async fn change_wiki(app: &TestApp, settings: Value) {
-    app.services().admin.change_application("Wiki", &fields(settings)).await.expect("valid settings");
+    app.services().admin.applications().change("Wiki", &fields(settings)).await.expect("valid settings");
 }
 
 #[tokio::test]
@@ -35,12 +35,12 @@ async fn http_redirect_uri_works_only_on_a_private_address_and_with_the_switch()
     let client = Client::register(&app, photos("192.168.1.50", Some(true))).await;
     client.sign_in(&mut browser, &[]).await;
     for result in [
-        admin.register_application(&photos("192.168.1.50", None)).await.map(drop),
-        admin.register_application(&photos("photos.example.org", Some(true))).await.map(drop),
-        admin.change_application("Photos", &fields(json!({ "allow_http": false }))).await.map(drop),
+        admin.applications().register(&photos("192.168.1.50", None)).await.map(drop),
+        admin.applications().register(&photos("photos.example.org", Some(true))).await.map(drop),
+        admin.applications().change("Photos", &fields(json!({ "allow_http": false }))).await.map(drop),
     ] {
         let is_refused =
-            matches!(result, Err(UseCaseError::Refused(AdminRefusal::InvalidApplication(InvalidField::RedirectUris))));
+            matches!(result, Err(AdminError::Refused(ApplicationRefusal::Invalid(InvalidField::RedirectUris))));
         assert!(is_refused, "{result:?}");
     }
 }
@@ -59,7 +59,7 @@ async fn application_that_cannot_ask_for_offline_access_gets_it_by_its_settings(
 async fn application_with_fixed_scopes_gets_the_groups_as_written_by_its_settings() {
     let (app, client, mut browser) = portal().await;
     for group in ["staff", "GrafanaAdmin"] {
-        app.services().admin.add_to_group(&ADA, &group.parse().expect(group)).await.expect("an account");
+        app.services().admin.groups().add_member(&ADA, &group.parse().expect(group)).await.expect("an account");
     }
     let fixed = [("scope", "openid profile email")];
     assert_eq!(client.sign_in(&mut browser, &fixed).await.claims.get("groups"), None);
@@ -87,15 +87,15 @@ async fn previous_secret_works_beside_the_new_one_until_it_is_removed() {
     let (app, old, mut browser) = portal().await;
     let admin = &app.services().admin;
     let tokens = old.sign_in(&mut browser, &[ALL_SCOPES]).await;
-    let secret = admin.replace_application_secret("Wiki").await.expect("a change").client_secret.expect("a secret");
+    let secret = admin.applications().replace_secret("Wiki").await.expect("a change").client_secret.expect("a secret");
     let new = Client { secret: secret.expose().clone(), ..old.clone() };
     change_wiki(&app, json!({ "description": "Both secrets outlast another change" })).await;
-    let third = admin.replace_application_secret("Wiki").await;
-    assert!(matches!(third, Err(UseCaseError::Refused(AdminRefusal::PreviousSecretExists))), "{third:?}");
+    let third = admin.applications().replace_secret("Wiki").await;
+    assert!(matches!(third, Err(AdminError::Refused(ApplicationRefusal::PreviousSecretExists))), "{third:?}");
     old.renew(&tokens).await;
     new.renew(&tokens).await;
 
-    admin.remove_previous_secret("Wiki").await.expect("a previous secret");
+    admin.applications().remove_previous_secret("Wiki").await.expect("a previous secret");
     assert_error(&old.refresh(&tokens.refresh).await, 401, "invalid_client");
     new.renew(&tokens).await;
 }

@@ -170,7 +170,7 @@ impl Crawler {
     async fn admin_console(&mut self, app: &TestApp) {
         let mut browser = operator(app, Some(Role::Administrator)).await;
         self.post_forms(&mut browser, &ADMIN_FORMS).await;
-        let id = app.services().admin.account(&ADA).await.expect("an account").id;
+        let id = app.services().admin.inspection().account(&ADA).await.expect("an account").id;
         let client_id = register_application(app, "Wiki", false).await;
         self.page(&mut browser, "/admin/applications/new/openid-connect").await;
         self.page(&mut browser, "/admin/applications/new/radius").await;

@@ -117,9 +117,9 @@ async fn check_adding_methods(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = signed_in(&app, ADA).await;
     let admin = &app.services().admin;
-    admin.register_application(&settings("Wiki")).await.expect("valid settings");
+    admin.applications().register(&settings("Wiki")).await.expect("valid settings");
     let stricter = serde_json::from_value(json!({ "level": 3, "level_from": "2002-03-22" })).expect("settings");
-    admin.change_application("Wiki", &stricter).await.expect("valid settings");
+    admin.applications().change("Wiki", &stricter).await.expect("valid settings");
     for (kind, limit) in [("totp", MAX_APPS), ("hotp", 1)] {
         for _ in 0..limit {
             let begun = browser.post_form(&format!("/forms/account/{kind}/begin"), &[]).await;
@@ -147,8 +147,8 @@ async fn check_administrator(collector: &mut ErrorCollector) {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = operator(&app, Some(Role::Administrator)).await;
     let interns = GroupFields { name: Some("interns".into()), description: None };
-    let interns = app.services().admin.create_group(&interns).await.expect("a group");
-    let id = &*app.services().admin.account(&ADA).await.expect("an account").id;
+    let interns = app.services().admin.groups().create(&interns).await.expect("a group");
+    let id = &*app.services().admin.inspection().account(&ADA).await.expect("an account").id;
     let change = |action| [("id", id), ("action", action)];
     let rows: [Row<'_>; 36] = [
         ("/forms/account/name", "too long", &[("display_name", &OVERLONG_NAME.repeat(2))]),

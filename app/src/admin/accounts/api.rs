@@ -1,0 +1,33 @@
+//! The routes of the admin API for changes to accounts.
+
+use super::problems::AddressRelease;
+use crate::admin::access::Authorizer;
+use crate::admin::administration::Administration;
+use crate::admin::api::{AddressPath, TAG};
+use crate::admin::error::parse;
+use crate::admin::problems::TokenRoute;
+use crate::api::prelude::*;
+
+pub(crate) fn routes() -> ApiRouter<Authorizer> {
+    routes!(release_address)
+}
+
+/// Release a reserved address
+///
+/// Lets somebody sign up with the former address of an account.
+#[utoipa::path(
+    delete,
+    path = "/reserved-addresses/{address}",
+    operation_id = "releaseAddress",
+    tag = TAG.name,
+    security(("adminToken" = ["accounts:manage"])),
+    params(AddressPath),
+    responses(
+        (status = NO_CONTENT, description = "Done."),
+        ErrorResponses<(TokenRoute, AddressRelease, StateChange)>,
+    ),
+)]
+async fn release_address(admin: Administration, Path(path): Path<AddressPath>) -> ApiResult<StatusCode> {
+    admin.accounts().release_address(&parse(&path.address, "address")?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

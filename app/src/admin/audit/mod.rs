@@ -1,0 +1,12 @@
+//! Reads, exports and verifies the audit log.
+
+pub(crate) mod api;
+mod error;
+mod export;
+pub(crate) mod problems;
+mod service;
+
+pub use api::{ExportQuery, export_response};
+pub use error::AuditRefusal;
+pub use export::ExportFormat;
+pub use service::{AuditChoices, AuditEntry, AuditQuery, AuditService, NamedApplication};

@@ -1,0 +1,15 @@
+//! What is stored for test emails and reminders.
+
+use postern_core::engine::{KIB, RecordKey};
+use postern_core::model::{Timestamp, UserId};
+use postern_core::port::{Key, PORTAL_SLOT};
+
+/// When the mail server last accepted a test email.
+pub(super) fn email_tested() -> RecordKey<Timestamp> {
+    RecordKey::new(PORTAL_SLOT, "email-tested", KIB)
+}
+
+/// The window of an operator's test emails. Operators without an account share one.
+pub(super) fn test_emails(operator: Option<UserId>) -> Key {
+    Key::new(operator.map_or_else(|| PORTAL_SLOT.to_owned(), |id| id.to_string()), "test-emails")
+}

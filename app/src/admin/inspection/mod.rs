@@ -1,0 +1,13 @@
+//! Lists and shows accounts, and changes nothing.
+
+pub(crate) mod api;
+mod last_email;
+mod service;
+mod views;
+
+pub use last_email::{EmailStatus, LastEmail};
+pub use service::{AccountQuery, InspectionService};
+pub use views::{
+    AccountPage, AccountSummary, AccountView, AdminTokenView, DisabledBy, EventView, FactorView, RejectedInvitations,
+    SessionView,
+};

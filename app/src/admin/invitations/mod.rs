@@ -1,0 +1,16 @@
+//! Invites people, one at a time or from a file.
+
+pub(crate) mod api;
+mod error;
+mod import;
+mod invitees;
+pub(crate) mod problems;
+mod service;
+mod views;
+
+pub use error::InvitationRefusal;
+pub use import::{ImportPreview, PlannedInvitation};
+pub use invitees::{InviteeFields, parse_groups};
+pub use service::InvitationService;
+pub(crate) use service::has_administrators_grants;
+pub use views::{Invitation, InvitationReport};

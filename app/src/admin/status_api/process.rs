@@ -1,0 +1,51 @@
+//! What the server tells operators about the running process.
+
+use std::time::Duration;
+
+use postern_core::port::{MailServer, Mailer, StoreMemory, StoreStatus};
+
+/// Runtime status and controls exposed to the admin API.
+#[async_trait::async_trait]
+pub trait Process: Send + Sync {
+    async fn store_status(&self) -> StoreStatus;
+
+    /// Returns `None` unless the store is Redis, has a memory limit and responds.
+    async fn store_memory(&self) -> Option<StoreMemory>;
+
+    /// Returns `None` if this process makes no scheduled backups.
+    async fn backup_status(&self) -> Option<BackupStatus>;
+
+    /// Returns the reason if the last attempt to reach the mail server failed: its reply, or why there was none.
+    fn mail_failure(&self) -> Option<String>;
+
+    /// Returns the mail server in use, or `None` in the demo.
+    fn mail_server(&self) -> Option<MailServer>;
+
+    /// Returns what delivers an email at once, bypassing the queue.
+    fn mailer(&self) -> &dyn Mailer;
+
+    fn log_filter(&self) -> String;
+
+    /// Applies a log filter and returns it in its normalized form.
+    ///
+    /// # Errors
+    ///
+    /// Returns a hint for the operator if the filter is invalid.
+    fn set_log_filter(&self, filter: &str) -> Result<String, String>;
+}
+
+/// The state of scheduled backups.
+#[derive(Clone, Copy, Debug)]
+pub struct BackupStatus {
+    /// The setting `backup.every`.
+    pub interval: Duration,
+    /// The age of the newest backup in `backup.dir`, if there is one.
+    pub age: Option<Duration>,
+}
+
+impl BackupStatus {
+    /// Returns whether the newest backup is more than two intervals old.
+    pub fn is_overdue(&self) -> bool {
+        self.age.is_some_and(|age| age > 2 * self.interval)
+    }
+}
