@@ -20,9 +20,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn disable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(SupportAccounts, account).await?;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
@@ -41,9 +43,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `DisabledByDirectory`, `NotWithToken` for an account with a role, or an address that is taken.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn enable(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
@@ -80,9 +84,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `StillInDirectory`, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn delete(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_leaver(ManageAccounts, account).await?;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;

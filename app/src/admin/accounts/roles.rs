@@ -16,10 +16,12 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `NotWithToken`, `UnknownFingerprint`, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn grant_role(&self, account: AccountRef<'_>, role: Role, fingerprint: Option<&str>) -> Result<()> {
         let id = self.targets.find_target(ManageRoles, account).await?.id;
         self.operator.require_person()?;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
@@ -53,9 +55,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// An account without a role, or `LastAdministrator` if no other would remain.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn revoke_role(&self, account: AccountRef<'_>) -> Result<()> {
         let id = self.targets.find_target(ManageRoles, account).await?.id;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;

@@ -101,7 +101,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn reset_factors(&self, account: AccountRef<'_>) -> Result<()> {
         let found = self.find_other_target(SupportAccounts, account).await?;
         self.reset_email_code_failures(&found.user).await?;
@@ -122,7 +123,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// An unknown factor, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn remove_factor(&self, account: AccountRef<'_>, id: FactorId) -> Result<()> {
         let account = self.find_other_target(SupportAccounts, account).await?.id;
         self.targets.update_account(account, |edit| self.revoke_factor(&mut edit.user, id)).await
@@ -142,7 +144,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `UnknownFingerprint`, or `NotWithToken` for an account with a role.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn approve_key(&self, account: AccountRef<'_>, fingerprint: &str) -> Result<()> {
         self.targets
             .update_account(self.targets.find_target(SupportAccounts, account).await?.id, |edit| {
@@ -178,7 +181,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// A disabled account, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn issue_recovery_link(&self, account: AccountRef<'_>) -> Result<IssuedRecoveryLink> {
         self.recover(account, &[]).await
     }
@@ -187,10 +191,12 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// A disabled account, an unknown factor, or `OwnAccount` for the operator's own.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn recover(&self, account: AccountRef<'_>, lost: &[FactorId]) -> Result<IssuedRecoveryLink> {
         let found = self.find_other_target(SupportAccounts, account).await?;
         self.reset_email_code_failures(&found.user).await?;
+
         let mut tx = self.backend.begin();
         let link = loop {
             let issuer = self.operator.issue(&mut tx).await?;
@@ -222,9 +228,11 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// An address that is taken or reserved, or `TooManyEmails` for an invited account.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_address(&self, account: AccountRef<'_>, new: &EmailAddress) -> Result<()> {
         let id = self.targets.find_target(ManageAccounts, account).await?.id;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;
@@ -270,6 +278,7 @@ impl AccountService {
     /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
     pub async fn release_address(&self, address: &EmailAddress) -> Result<()> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             self.users.release_address(&mut tx, address, None).await?;
@@ -324,7 +333,8 @@ impl AccountService {
     ///
     /// # Errors
     ///
-    /// Fails if the account is not found, or the operator may not change it.
+    /// An invalid name, or `NameFromDirectory`.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn set_display_name(&self, account: AccountRef<'_>, name: &str) -> Result<()> {
         let found = self.targets.find_target(SupportAccounts, account).await?;
         let name = checked_display_name(name)?;

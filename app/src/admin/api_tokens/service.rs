@@ -83,6 +83,7 @@ impl ApiTokenService {
         let entropy = &*self.backend.entropy;
         let value = AdminTokenValue(AppPasswordValue::new(id, entropy.id(), entropy.id()));
         let scopes: Vec<_> = Permission::ALL.into_iter().filter(|scope| new.scopes.contains(scope)).collect();
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.users.edit(&mut tx, id).await?.ok_or(RequestRefusal::Forbidden)?;

@@ -116,6 +116,7 @@ impl ApplicationService {
         };
         let application = fields.create(id, Source::Store, secret.as_ref().map(|it| it.expose().as_str()));
         let application = application.map_err(ApplicationRefusal::Invalid)?;
+
         let mut tx = self.backend.begin();
         loop {
             let catalog = self.registry.read(&mut tx).await?;
@@ -189,6 +190,7 @@ impl ApplicationService {
         fields: &ApplicationFields,
     ) -> Result<ApplicationChange> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             let catalog = self.registry.read(&mut tx).await?;
@@ -259,6 +261,7 @@ impl ApplicationService {
         change: impl Fn(&mut Connection) -> Result<T, ApplicationRefusal>,
     ) -> Result<(Application, T)> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             let catalog = self.registry.read(&mut tx).await?;
@@ -281,6 +284,7 @@ impl ApplicationService {
     /// Fails if the operator may not manage accounts, or the application is not in the store.
     pub async fn remove(&self, application: &str) -> Result<()> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;

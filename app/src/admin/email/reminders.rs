@@ -58,6 +58,7 @@ impl EmailService {
     pub async fn remind(&self, account: AccountRef<'_>, reminder: &Reminder) -> Result<()> {
         let id = self.targets.find_target(SupportAccounts, account).await?.id;
         let catalog = self.registry.current().await?;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;

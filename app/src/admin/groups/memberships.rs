@@ -15,7 +15,8 @@ impl GroupService {
     /// Adds an account to a group. Returns whether that has created the group, which the caller must announce.
     ///
     /// # Errors
-    /// Fails if the account is not found, or the operator may not change it.
+    /// `TooMany` if the group cannot be created, or `TooManyMemberships`.
+    /// Also fails if the account is not found, or the operator may not change it.
     pub async fn add_member(&self, account: AccountRef<'_>, group: &GroupName) -> Result<bool> {
         let group = slice::from_ref(group);
         self.commit_memberships(account, MembershipChange { create: group, join: group, leave: &[] }).await
@@ -48,6 +49,7 @@ impl GroupService {
     /// Returns whether a group was created.
     async fn commit_memberships(&self, account: AccountRef<'_>, change: MembershipChange<'_>) -> Result<bool> {
         let id = self.targets.find_target(ManageAccounts, account).await?.id;
+
         let mut tx = self.backend.begin();
         loop {
             let mut edit = self.targets.edit(&mut tx, id).await?;

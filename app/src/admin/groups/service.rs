@@ -21,7 +21,7 @@ use crate::directory::DirectorySync;
 use crate::users::{People, Users};
 
 /// The groups that a transaction gives to an account.
-pub(super) struct StagedGroups {
+pub(crate) struct StagedGroups {
     /// Sorted.
     pub ids: Vec<GroupId>,
     /// Those that the transaction creates.
@@ -97,6 +97,7 @@ impl GroupService {
         self.operator.require(ManageAccounts)?;
         let name = fields.name()?.ok_or_else(|| RequestRefusal::invalid("name"))?;
         let group = Group { id: self.backend.entropy.id(), name, description: fields.description(None)? };
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;
@@ -114,6 +115,7 @@ impl GroupService {
     /// Fails as [`Self::create`] does, if there is no such group, or if a file has the old or the new name.
     pub async fn change(&self, group: &GroupName, fields: &GroupFields) -> Result<GroupView> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;
@@ -144,6 +146,7 @@ impl GroupService {
     /// Fails if the operator may not manage accounts, there is no such group, or an application uses it.
     pub async fn delete(&self, group: &GroupName) -> Result<GroupView> {
         self.operator.require(ManageAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;

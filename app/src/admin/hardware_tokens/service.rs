@@ -200,6 +200,7 @@ impl HardwareTokenService {
         check: impl Fn(Option<UserId>) -> Result<(), HardwareTokenRefusal> + Sync,
     ) -> Result<()> {
         let key = tables::token(serial);
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;
@@ -255,6 +256,7 @@ impl HardwareTokenService {
     pub async fn delete(&self, serial: &str) -> Result<()> {
         self.operator.require(ManageAccounts)?;
         let key = tables::token(serial);
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;

@@ -106,6 +106,7 @@ impl InvitationService {
     /// `NotFound` if the address has none, or it was accepted or revoked, and `TooManyEmails`.
     pub async fn resend(&self, address: &EmailAddress) -> Result<Invitation> {
         self.operator.require(SupportAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             let resent_by = self.operator.issue(&mut tx).await?;
@@ -130,6 +131,7 @@ impl InvitationService {
     /// As [`Self::resend`]. Revoking an administrator's invitation needs `accounts:manage`.
     pub async fn revoke(&self, address: &EmailAddress) -> Result<()> {
         self.operator.require(SupportAccounts)?;
+
         let mut tx = self.backend.begin();
         loop {
             self.operator.authorise_again(&mut tx).await?;

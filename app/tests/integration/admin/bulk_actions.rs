@@ -1,7 +1,8 @@
 //! Actions on several people, and reminders.
 
 use postern_app::admin::{
-    AccountQuery, BulkAction, EmailRefusal, GroupRefusal, MAX_BULK, Reminder, RequestRefusal, Selection, Skip,
+    AccountQuery, BulkAction, EmailRefusal, GroupRefusal, InvitationRefusal, MAX_BULK, Reminder, RequestRefusal,
+    Selection, Skip,
 };
 use postern_app::users::Invitee;
 use postern_core::model::{GroupName, Language, Refusal, UserId};
@@ -126,11 +127,11 @@ async fn eleventh_invitation_to_a_mailbox_in_a_day_is_refused_for_that_person_on
 
     let ada = invite(&app, ADA).await;
     let bob = invite(&app, BOB).await;
-    let refusal = EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 };
+    let refusal = InvitationRefusal::Email(EmailRefusal::TooManyEmails { until: app.now() + HOUR * 24 });
     let subaddress = Invitee::new("ada.byron+1@example.org".parse().expect("an address"), Language::English);
     assert_eq!(admin.invitations().invite(subaddress).await.refusal(), refusal);
     let results = admin.people().apply_bulk_action(BulkAction::ResendInvitation, None, &[ada, bob]).await.done();
-    assert_eq!(results, [(ada, Some(Skip::Refused(refusal))), (bob, None)]);
+    assert_eq!(results, [(ada, Some(Skip::Refused(refusal.into()))), (bob, None)]);
     assert_eq!(app.emails().await.iter().filter(|email| email.to.to_string() != BOB).count(), 10);
 
     app.advance(HOUR * 24);

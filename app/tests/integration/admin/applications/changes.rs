@@ -1,6 +1,6 @@
 //! Changes to stored applications: who may make them, their audit events, and how they reach other instances.
 
-use postern_app::admin::{AuditQuery, RequestRefusal};
+use postern_app::admin::{AdminRefusal, AuditQuery, RequestRefusal};
 use postern_app::gate::UseCaseError;
 use postern_core::model::Role;
 use serde_json::json;
@@ -28,24 +28,21 @@ async fn every_role_reads_and_previews_and_only_administrators_change() {
 
         let forge = fields(json!({ "name": "Forge", "redirect_uris": ["https://forge.example.org/callback"] }));
         let staff = group("staff");
-        let results = [
-            admin.groups().create(&named("it")).await.map(drop),
-            admin.groups().change(&staff, &named("Staff")).await.map(drop),
-            admin.groups().add_member(&CAROL, &staff).await.map(drop),
-            admin.groups().remove_member(&CAROL, &staff).await,
-            admin.groups().delete(&staff).await.map(drop),
-            admin.applications().register(&forge).await.map(drop),
-            admin.applications().replace_secret("Forge").await.map(drop),
-            admin.applications().remove_previous_secret("Forge").await,
-            admin.applications().change("Wiki", &stricter).await.map(drop),
-            admin.applications().remove("Wiki").await,
+        let refusals = [
+            admin.groups().create(&named("it")).await.or_refusal().err().map(AdminRefusal::from),
+            admin.groups().change(&staff, &named("Staff")).await.or_refusal().err().map(AdminRefusal::from),
+            admin.groups().add_member(&CAROL, &staff).await.or_refusal().err().map(AdminRefusal::from),
+            admin.groups().remove_member(&CAROL, &staff).await.or_refusal().err().map(AdminRefusal::from),
+            admin.groups().delete(&staff).await.or_refusal().err().map(AdminRefusal::from),
+            admin.applications().register(&forge).await.or_refusal().err().map(AdminRefusal::from),
+            admin.applications().replace_secret("Forge").await.or_refusal().err().map(AdminRefusal::from),
+            admin.applications().remove_previous_secret("Forge").await.or_refusal().err().map(AdminRefusal::from),
+            admin.applications().change("Wiki", &stricter).await.or_refusal().err().map(AdminRefusal::from),
+            admin.applications().remove("Wiki").await.or_refusal().err().map(AdminRefusal::from),
         ];
-        for (index, result) in results.into_iter().enumerate() {
-            if role == Role::Administrator {
-                result.done();
-            } else {
-                assert_eq!(result.refusal(), RequestRefusal::Forbidden.into(), "{role:?}, change {index}");
-            }
+        let expected = (role != Role::Administrator).then_some(AdminRefusal::Request(RequestRefusal::Forbidden));
+        for (index, refusal) in refusals.into_iter().enumerate() {
+            assert_eq!(refusal, expected, "{role:?}, change {index}");
         }
     }
 }
