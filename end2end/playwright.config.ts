@@ -1,8 +1,7 @@
 // The fast tier: every test without the tag @slow. `slow.config.ts` runs the rest.
 //
-// Tests run with the embedded store. Those with the tag @redis also run with Redis, those with @redis-only only there:
-// the embedded store is part of the process and cannot fail separately. Each test has its own portal, so tests share
-// nothing and can run in any order.
+// Tests run with the embedded store. Those with the tag @redis also run with Redis. Each test has its own portal, so
+// tests share nothing and can run in any order.
 import { defineConfig } from "@playwright/test";
 import { chromium } from "./fixtures/browser.ts";
 import type { Options } from "./fixtures/test.ts";
@@ -27,7 +26,7 @@ export default defineConfig<Options>({
     screenshot: "only-on-failure",
   },
   projects: [
-    { name: "embedded", use: { store: "embedded" }, grepInvert: /@redis-only|@slow/ },
+    { name: "embedded", use: { store: "embedded" }, grepInvert: /@slow/ },
     { name: "redis", use: { store: "redis" }, grep: /@redis/, grepInvert: /@slow/ },
   ],
 });

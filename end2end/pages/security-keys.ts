@@ -47,29 +47,6 @@ export class SecurityKeys extends BasePage {
     await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
   }
 
-  /** Stops after the portal has answered and before the browser asks for the key. Returns a function that continues. */
-  async pauseCeremony(ceremony: "register" | "try"): Promise<() => Promise<void>> {
-    const pattern = "**/api/v1/security-keys/*";
-    let release = () => {};
-    const intercepted = new Promise<void>((onIntercept) => {
-      void this.page.route(pattern, async (route) => {
-        const response = await route.fetch();
-        onIntercept();
-        await new Promise<void>((resume) => {
-          release = resume;
-        });
-        await route.fulfill({ response });
-      });
-    });
-    await this.page.getByRole("button", { name: ceremony === "register" ? REGISTER : VERIFY }).click();
-    await intercepted;
-    return async () => {
-      await this.page.bringToFront();
-      await this.navigate(async () => release());
-      await this.page.unroute(pattern);
-    };
-  }
-
   async rename(key: string, name: string) {
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
     if (!(await card.getByLabel(t("New name")).isVisible())) await card.locator("summary", { hasText: t(texts.rename) }).click();

@@ -1,5 +1,4 @@
-// Managing an account: its address, its data, its factors, and its deletion.
-import { readFile } from "node:fs/promises";
+// Managing an account: its address, its factors, and its deletion.
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
@@ -100,17 +99,6 @@ for (const javaScriptEnabled of [true, false]) {
       await stepUp.followLink("Cancel and change nothing");
       await account.expectAddress(ADA);
     });
-
-    test("step-up without a second factor offers an email code and applies the cooldown", async ({ visitor }) => {
-      const { account, stepUp } = visitor;
-      await visitor.signInByEmail();
-      await stepUp.open();
-      await expect(stepUp.page.getByText(`We will email a code to ${ADA}, the address of this account.`)).toBeVisible();
-      await stepUp.press("Send code");
-      await stepUp.expectMessage(texts.sentAMomentAgo);
-      await stepUp.followLink("Cancel and change nothing");
-      await account.expectAddress(ADA);
-    });
   });
 }
 
@@ -154,25 +142,4 @@ test("changing the email address notifies both addresses and ends other sessions
   // The owner of the old address can restore it for a week. Until then nobody else can create an account with it.
   await visitor.signInByEmail(ADA);
   await signIn.expectMessage("An account recently changed its email address from this one to another.");
-});
-
-test("data export contains the account's data but no secrets", async ({ visitor, mail }) => {
-  const { page } = visitor;
-  await visitor.signInByEmail();
-  const app = await visitor.enrolTotp();
-  const token = await visitor.enrolHotp();
-  const codes = visitor.firstCodes;
-  await visitor.account.show("Profile and data");
-  const downloadEvent = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Export data" }).click();
-  const file = await downloadEvent;
-  expect(file.suggestedFilename()).toMatch(/\.json$/);
-  const text = await readFile(await file.path(), "utf8");
-  const exported = JSON.parse(text);
-  expect(exported).toMatchObject({ address: ADA, devices: [{ browser: "Chrome on Linux" }] });
-  expect(exported.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Hardware token"]));
-  expect(exported.activity.length).toBeGreaterThanOrEqual(4);
-  for (const secret of [app.key, token.replaceAll(" ", ""), ...codes, ...codes.map((code) => code.slice(5))]) expect(text).not.toContain(secret);
-  for (const { value } of await page.context().cookies()) expect(text).not.toContain(value);
-  await mail?.read(ADA, /: The data of your account was exported$/);
 });

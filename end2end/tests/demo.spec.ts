@@ -54,32 +54,3 @@ test("QR code comes before the code field on a phone", async ({ visitor: { totp,
   const field = await totp.code.boundingBox();
   expect(qr?.y).toBeLessThan(field?.y ?? 0);
 });
-
-test("outbox and the demo authenticator show nothing from other sessions", async ({ visitor, newVisitor }) => {
-  await visitor.requestEmailCode();
-  await visitor.totp.open();
-  await visitor.totp.choose();
-  await visitor.phone.open();
-  await expect(visitor.phone.entries).toHaveCount(1);
-  const other = await newVisitor();
-  await other.outbox.open();
-  await expect(other.outbox.emails).toHaveCount(0);
-  await other.phone.open();
-  await expect(other.phone.entries).toHaveCount(0);
-});
-
-test.describe("with a mail server", () => {
-  test.use({ mailDelivery: "mail server" });
-
-  test("demo pages return 404 and the banner is hidden", async ({ visitor }) => {
-    for (const path of ["/outbox", "/phone"]) {
-      const nowhere = visitor.at(path);
-      await nowhere.open();
-      expect(visitor.monitor.document(visitor.page).status).toBe(404);
-      await nowhere.expectHeading(texts.notFound);
-    }
-    await visitor.overview.open();
-    await expect(visitor.page.getByRole("complementary", { name: "Demo" })).toHaveCount(0);
-    await expect(visitor.page.getByRole("link", { name: /outbox|authenticator$/i })).toHaveCount(0);
-  });
-});

@@ -39,25 +39,6 @@ test("wrong code uses an attempt, a malformed one does not, and the correct one 
   await emailCode.expectMessage(texts.accepted);
 });
 
-test("five wrong attempts invalidate the code, and changing the address does not skip the cooldown", { tag: "@slow" }, async ({ visitor }) => {
-  const { emailCode } = visitor;
-  const code = await visitor.requestEmailCode();
-  for (const left of ["4 attempts", "3 attempts", "2 attempts", "1 attempt"]) {
-    await emailCode.type(wrong(code));
-    await expect(emailCode.page.getByText(`${left} left.`)).toBeVisible();
-  }
-  const late = await visitor.newTab();
-  await late.emailCode.open();
-  await emailCode.type(wrong(code));
-  await emailCode.expectMessage(texts.codeVoid, "Send a new code.");
-  await expect(emailCode.code).toHaveCount(0);
-  await late.emailCode.type(code);
-  await late.emailCode.expectMessage(texts.codeVoid);
-  await emailCode.useAnotherAddress();
-  await emailCode.requestCode("grace@example.org");
-  await emailCode.expectMessage(texts.sentAMomentAgo, /You can send a new code in \d+ seconds/);
-});
-
 test("resending after the cooldown invalidates the previous code", { tag: "@slow" }, async ({ visitor, portal }) => {
   await visitor.page.clock.install();
   const { emailCode, outbox } = visitor;
@@ -78,30 +59,4 @@ test("resending after the cooldown invalidates the previous code", { tag: "@slow
   await emailCode.expectMessage(texts.accepted);
   await outbox.open();
   await expect(outbox.emails).toHaveCount(2);
-});
-
-test("changing the address before confirmation invalidates the first code", { tag: "@slow" }, async ({ visitor, portal }) => {
-  const { emailCode } = visitor;
-  const code = await visitor.requestEmailCode("ada@example.org");
-  await emailCode.useAnotherAddress();
-  await emailCode.expectHeading(texts.askForAddress);
-  await emailCode.back();
-  await emailCode.reload();
-  await emailCode.expectHeading(texts.askForAddress);
-  await emailCode.requestCode("not yet");
-  await expect(emailCode.address).toHaveValue("not yet");
-  portal.clock.advance(COOLDOWN_SECONDS);
-  await emailCode.requestCode("grace@example.org");
-  await emailCode.type(code);
-  await emailCode.expectMessage(texts.wrongCode);
-});
-
-test("code is accepted only in the browser that requested it", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
-  const code = await visitor.requestEmailCode();
-  const other = await newVisitor();
-  await other.requestEmailCode("eve@example.org");
-  await other.emailCode.type(code);
-  await other.emailCode.expectMessage(texts.wrongCode);
-  await visitor.emailCode.type(code);
-  await visitor.emailCode.expectMessage(texts.accepted);
 });

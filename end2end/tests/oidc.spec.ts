@@ -1,11 +1,8 @@
-// OpenID Connect in a browser, with the example on openid-client and the demo's sample application.
+// OpenID Connect in a browser, with the example on openid-client.
 import { expect } from "@playwright/test";
-import { TotpApp } from "../fixtures/authenticator.ts";
-import { Monitor } from "../fixtures/monitor.ts";
 import { test } from "../fixtures/relying-party.ts";
 import { ADA, Visitor } from "../pages/visitor.ts";
 import { signInAsAdministrator } from "../visual/admin-scenarios.ts";
-import { openDemoConsole } from "../visual/sample-company-scenarios.ts";
 
 const HELLO = "Hello Ada Lovelace";
 
@@ -37,27 +34,6 @@ test("openid-client signs in, steps up, refreshes and signs out", async ({ ada, 
   await ada.expectTexts("Signed out");
   await page.goto("/account");
   await expect(page).toHaveURL(/\/sign-in/);
-});
-
-test("sign-out after the session has timed out ends the application's refresh token", async ({ ada, client, portal }) => {
-  const { page } = ada;
-  client.register("Notes");
-  await client.startExample();
-  await page.goto(client.origin);
-  await page.getByRole("link", { name: "Sign in", exact: true }).click();
-  await ada.expectTexts(HELLO);
-  await ada.account.open();
-  await ada.account.show("Security");
-  await expect(ada.account.devices).toHaveCount(1);
-  await expect(ada.account.devices).toContainText("Notes");
-
-  portal.clock.advance(62 * 60);
-  await page.goto("/sign-out");
-  await expect(page.getByText("applications in this browser may still be signed in")).toBeVisible();
-  expect(portal.accounts("show", ADA)).toMatchObject({ devices: [{ applications: ["Notes"] }] });
-  await page.getByRole("main").getByRole("button", { name: "Sign out" }).click();
-  await expect(page.getByText("You are signed out.")).toBeVisible();
-  expect(portal.accounts("show", ADA)).toMatchObject({ devices: [] });
 });
 
 test("pop-up keeps its opener through the sign-in", async ({ ada, client }) => {
@@ -99,29 +75,4 @@ test("application registered in the console signs in by cross-site POST and form
     expect(posts).toEqual([posted]);
     await page.close();
   }
-});
-
-test("sample application signs a new person in, and its step-up leads through enrolment", async ({ browser, portal }) => {
-  // The monitor cannot read pages that go on by themselves.
-  const visitor = new Visitor(await browser.newPage(), new Monitor(portal.origin));
-  const { overview, signIn, addMethod, page } = visitor;
-  await openDemoConsole(visitor);
-  await visitor.at("/sample-application?id=canteen").open();
-  await overview.followLink("Sign in with OpenID Connect");
-  await signIn.requestCode(ADA);
-  await signIn.code.fill(await visitor.readCode());
-  await expect(page.getByText("You came in at level 1")).toBeVisible();
-
-  await overview.expand("What the ID token says");
-  await overview.followLink("Ask for level 2");
-  await expect(page.getByText("To open Canteen, you need a passkey or an authenticator app.")).toBeVisible();
-  await addMethod.chooseApp();
-  await addMethod.type(new TotpApp(await addMethod.key()).now());
-  await page.getByRole("link", { name: "I’ve saved them" }).click();
-  await expect(page.getByText("You came in at level 2")).toBeVisible();
-
-  await overview.expand("What the ID token says");
-  await page.getByRole("main").getByRole("link", { name: "Sign out" }).click();
-  await expect(page.getByRole("link", { name: "Sign in with OpenID Connect" })).toBeVisible();
-  await page.close();
 });

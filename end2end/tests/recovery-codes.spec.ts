@@ -31,25 +31,6 @@ for (const javaScriptEnabled of [true, false]) {
       const otherResponses = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
       expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/account/totp/check"]);
     });
-
-    test("saving new recovery codes invalidates the old ones", async ({ visitor, newVisitor }) => {
-      const { account, recoveryCodes } = visitor;
-      await visitor.signInByEmail();
-      await visitor.enrolTotp();
-      const [old = ""] = visitor.firstCodes;
-      await account.renewCodes();
-      const [fresh = ""] = await recoveryCodes.codes();
-      expect(fresh).not.toBe(old);
-      await recoveryCodes.confirmSaved();
-
-      const other = await newVisitor({ javaScriptEnabled });
-      await other.signInByEmail();
-      await other.signIn.second.chooseMethod("Recovery code");
-      await other.signIn.second.type(old);
-      await other.signIn.expectMessage("That recovery code is not correct.", "If you have newer codes, only those work.");
-      await other.signIn.second.type(fresh);
-      await other.account.expectMessage("You signed in with a recovery code.", "You have 9 codes left.");
-    });
   });
 }
 

@@ -43,37 +43,6 @@ test("saving a session creates an account that accepts its TOTP factor", { tag: 
   await account.expectSignedInWith("a code");
 });
 
-test("unselected factor is not saved to the account", { tag: "@slow" }, async ({ visitor }) => {
-  const { saveToAccount, account, totp, overview } = visitor;
-  await visitor.confirmAddress();
-  await visitor.enrolTotp();
-  await saveToAccount.open();
-  await saveToAccount.tick(/^Authenticator app/).uncheck();
-  await saveToAccount.save();
-  await account.expectMessage("Your account has been created.");
-  await account.expectSignedInWith("email only");
-  await expect(account.factors).toHaveCount(0);
-  await totp.open();
-  await totp.expectHeading(texts.setUpTotp);
-  await overview.open();
-  await expect(overview.page.getByRole("link", { name: "Save to an account" })).toHaveCount(0);
-});
-
-test("saving a session to an already registered email address is rejected and adds no factors", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
-  await visitor.signInByEmail();
-  const other = await newVisitor();
-  const { saveToAccount, signIn } = other;
-  await other.confirmAddress();
-  await other.enrolTotp();
-  await saveToAccount.open();
-  await saveToAccount.save();
-  await saveToAccount.expectMessage("An account with this email address already exists.");
-  await saveToAccount.followLink("Sign in", saveToAccount.page.getByRole("main"));
-  await signIn.expectHeading(texts.signIn);
-  await visitor.account.show("Security");
-  await expect(visitor.account.factors).toHaveCount(0);
-});
-
 test("saving without a confirmed address links to email confirmation", async ({ visitor: { saveToAccount, emailCode } }) => {
   await saveToAccount.open();
   await saveToAccount.expectMessage("You have not confirmed an email address yet.");

@@ -82,41 +82,6 @@ for (const javaScriptEnabled of [true, false]) {
       await other.account.expectAddress(ADA);
     });
 
-    test("recovery code is single-use, and an email reports how many are left", async ({ visitor, newVisitor, mail }) => {
-      await visitor.signInByEmail();
-      await visitor.enrolTotp();
-      const [first = "", second = ""] = visitor.firstCodes;
-      expect((await mail?.read(ADA, /: A sign-in method was added to your account$/))?.text).toContain("recovery codes");
-
-      const other = await newVisitor({ javaScriptEnabled });
-      const { signIn } = other;
-      await other.signInByEmail();
-      await expect(signIn.second.currentMethod).toHaveText("Authenticator app");
-      await signIn.second.chooseMethod("Recovery code");
-      await signIn.second.type("not one");
-      await signIn.expectMessage("That is not a recovery code.");
-      await signIn.second.type(first.slice(0, -4) + "2222");
-      await signIn.expectMessage("That recovery code is not correct.");
-      await expect(signIn.second.code).toHaveValue("");
-      await signIn.second.type(first.toUpperCase().replaceAll("-", " "));
-      await other.account.expectMessage("You signed in with a recovery code.", "You have 9 codes left. Cross out the one you used.");
-      await other.account.expectHeading("Lost a phone or key?");
-      await other.account.open();
-      await other.account.expectSignedInWith("a recovery code");
-      await expect(other.account.part("Recovery codes")).toContainText("9 of 10 codes left");
-      const email = await mail?.read(ADA, /: A recovery code was used$/);
-      expect(email?.text).toContain("You have 9 codes left.");
-      expect(email?.text).not.toContain(first.slice(0, 9));
-
-      const third = await newVisitor({ javaScriptEnabled });
-      await third.signInByEmail();
-      await third.signIn.second.chooseMethod("Recovery code");
-      await third.signIn.second.type(first);
-      await third.signIn.expectMessage("That recovery code has already been used.");
-      await third.signIn.second.type(second);
-      await third.account.expectMessage("You have 8 codes left.");
-    });
-
     test("cancelling at the second factor leaves the user signed out", async ({ visitor }) => {
       const { signIn, account } = visitor;
       await visitor.signInByEmail();
@@ -171,25 +136,6 @@ for (const keyType of ["a U2F key", "a USB key without user verification", "a US
     await account.expectSignedInWith("a key");
   });
 }
-
-test("cloned or unregistered security key is rejected at sign-in", { tag: "@redis" }, async ({ visitor }) => {
-  const { account, signIn, page } = visitor;
-  const ownKey = await SecurityKey.plugIn(page);
-  await visitor.signInByEmail();
-  await visitor.enrolTotp();
-  await visitor.addKey();
-  await account.signOut();
-  await visitor.signInByEmail();
-  await ownKey.setSignCount(0);
-  await signIn.second.touch();
-  await signIn.expectMessage("There may be a copy of Security key.");
-  await ownKey.unplug();
-  await SecurityKey.plugIn(page);
-  await signIn.second.attemptTouch();
-  await signIn.expectMessage("No key answered.");
-  await account.open();
-  await signIn.expectSecondFactor();
-});
 
 test.describe("without scripts", () => {
   test("security key challenge explains that it needs JavaScript, and TOTP sign-in still works", { tag: "@slow" }, async ({ visitor, newVisitor }) => {

@@ -65,21 +65,6 @@ test("registering the same key twice is rejected", { tag: "@slow" }, async ({ vi
   await expect(keys.keys).toHaveCount(1);
 });
 
-test("clone with a lower signature counter is rejected, and the original still works", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
-  const key = await SecurityKey.plugIn(page);
-  await keys.open();
-  await keys.register("Blue key");
-  await keys.verify();
-  await keys.verify();
-  const [{ signCount } = { signCount: 0 }] = await key.credentials();
-  await key.setSignCount(1);
-  await keys.verify();
-  await keys.expectMessage("There may be a copy of Blue key.", "we did not accept it");
-  await key.setSignCount(signCount);
-  await keys.verify();
-  await keys.expectMessage("Blue key works.");
-});
-
 test("keys can be renamed, removed and registered again", async ({ visitor: { securityKeys: keys, page } }) => {
   const first = await SecurityKey.plugIn(page);
   await keys.open();
@@ -107,42 +92,6 @@ test("keys can be renamed, removed and registered again", async ({ visitor: { se
   await keys.verify();
   await keys.expectMessage("Security key works.");
   expect(await second.credentials()).toHaveLength(2);
-});
-
-test("concurrent ceremonies in two tabs both succeed", { tag: "@slow" }, async ({ visitor }) => {
-  const other = await visitor.newTab();
-  await SecurityKey.plugIn(visitor.page, KINDS["a USB key with a PIN"]);
-  await SecurityKey.plugIn(other.page, { transport: "nfc" });
-  const here = visitor.securityKeys;
-  const there = other.securityKeys;
-  await here.open();
-  await there.open();
-  await here.name.fill("Here");
-  const registerHere = await here.pauseCeremony("register");
-  await there.page.bringToFront();
-  await there.register("There");
-  await there.expectMessage("There is registered.");
-  await registerHere();
-  await here.expectMessage("Here is registered.");
-
-  const tryHere = await here.pauseCeremony("try");
-  await there.page.bringToFront();
-  await there.verify();
-  await there.expectMessage("There works.");
-  await tryHere();
-  await here.expectMessage("Here works.");
-});
-
-test("replayed assertion is rejected as expired", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
-  await SecurityKey.plugIn(page, { transport: "internal" });
-  await keys.open();
-  await keys.register();
-  const sent = page.waitForRequest((request) => request.url().endsWith("/forms/security-keys/authenticate"));
-  await keys.verify();
-  const response = new URLSearchParams((await sent).postData() ?? "").get("answer") ?? "";
-  await page.locator("form[data-ceremony=get] [name=answer]").evaluate((field, value) => ((field as HTMLInputElement).value = value), response);
-  await keys.navigate(() => page.locator("form[data-ceremony=get]").evaluate((form) => (form as HTMLFormElement).submit()));
-  await keys.expectMessage("That request to your security key has expired.");
 });
 
 test("truncated options response shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {

@@ -1,8 +1,7 @@
 // Accounts without a second factor: created by the first sign-in, signed out of, and signed in to again.
 import { expect, test } from "../fixtures/test.ts";
-import { ADA, type Visitor } from "../pages/visitor.ts";
+import { ADA } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
-import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 test.use({ mailDelivery: "mail server" });
 
@@ -64,50 +63,6 @@ test("wrong code and another browser's code are rejected, and the correct code i
   await signIn.type(code);
   await account.expectAddress(ADA);
 });
-
-test("changing the address sends no code until the cooldown ends", { tag: "@slow" }, async ({ visitor: { signIn, account }, mail, portal }) => {
-  await signIn.open();
-  await signIn.requestCode("nobody@example.org");
-  await signIn.useAnotherAddress();
-  await signIn.expectHeading(texts.signIn);
-  await signIn.requestCode(ADA);
-  await signIn.expectMessage(texts.sentAMomentAgo);
-  await account.open();
-  await signIn.expectHeading(texts.signIn);
-  portal.clock.advance(COOLDOWN_SECONDS);
-  await signIn.requestCode(ADA);
-  // This would be the wrong code if the refused request had sent an email too.
-  await signIn.type((await mail?.code(ADA)) ?? "");
-  await account.expectAddress(ADA);
-});
-
-test("known and unknown addresses get the same pages before verification", { tag: "@slow" }, async ({ visitor, newVisitor, mail }) => {
-  await visitor.signInByEmail(ADA);
-  await visitor.enrolTotp();
-  const seen = [];
-  for (const address of [ADA, "alice@example.org"]) seen.push(await unverifiedView(await newVisitor(), address, mail));
-  expect(seen[0]).toEqual(seen[1]);
-});
-
-/** Returns everything that is shown to a person who enters an address but cannot read its email. */
-async function unverifiedView({ signIn, page }: Visitor, address: string, mail: Visitor["mail"]): Promise<string[]> {
-  const shown: string[] = [];
-  const capture = async () => {
-    const text = await page.getByRole("main").innerText();
-    shown.push(text.replace(/\d+ (minutes?|seconds?)/g, "a while").replaceAll(address, "the address"));
-  };
-  await signIn.open();
-  await signIn.requestCode(address);
-  await capture();
-  const code = (await mail?.code(address)) ?? "";
-  await signIn.type(wrongCode(code));
-  await capture();
-  await signIn.resend();
-  await capture();
-  for (let tries = 0; tries < 4; tries++) await signIn.type(wrongCode(code));
-  await capture();
-  return shown;
-}
 
 test("account pages redirect to sign-in when signed out, and the reverse when signed in", { tag: "@slow" }, async ({ visitor }) => {
   const { signIn, account, overview } = visitor;

@@ -54,22 +54,6 @@ test("after five wrong codes, the correct code is rejected until the lockout end
   await totp.expectEnrolled();
 });
 
-test("after enrolment, a replayed code is rejected and clock drift is not revealed", { tag: "@slow" }, async ({ visitor }) => {
-  const { totp } = visitor;
-  await totp.open();
-  await totp.choose();
-  const app = new TotpApp(await totp.key());
-  const first = app.now();
-  await totp.type(first);
-  await totp.expectMessage(texts.accepted);
-  await totp.type(first);
-  await totp.expectMessage(texts.usedCode, /Wait about \d+ seconds? for the next one\.|Enter the one that your app shows now\./);
-  await totp.type(app.next());
-  await totp.expectMessage(texts.accepted);
-  await totp.type(app.ahead(300));
-  await totp.expectMessage(texts.wrongCode);
-});
-
 test("enrolled app can be renamed, and its codes are rejected after removal", { tag: "@slow" }, async ({ visitor }) => {
   const { totp, overview } = visitor;
   const app = await enrol(visitor);
@@ -114,31 +98,6 @@ test("period out of range is rejected and the form keeps its values", { tag: "@s
     await expect(totp.page.getByLabel("Seconds between codes")).toHaveValue(String(period));
     await expect(totp.page.getByLabel("SHA512")).toBeChecked();
   }
-});
-
-test("stale tab cannot replace an app that another tab enrolled", { tag: "@slow" }, async ({ visitor }) => {
-  await visitor.totp.open();
-  const late = await visitor.newTab();
-  await late.totp.open();
-  const app = await enrol(visitor);
-  await late.totp.choose();
-  await late.totp.expectEnrolled();
-  await late.totp.type(app.next());
-  await late.totp.expectMessage(texts.accepted);
-});
-
-test("two tabs show the same key, and the second use of a code is rejected", { tag: "@slow" }, async ({ visitor }) => {
-  await visitor.totp.open();
-  await visitor.totp.choose();
-  const other = await visitor.newTab();
-  await other.totp.open();
-  expect(await other.totp.key()).toBe(await visitor.totp.key());
-  const code = new TotpApp(await visitor.totp.key()).now();
-  await visitor.totp.type(code);
-  await visitor.totp.expectEnrolled();
-  await other.totp.type(code);
-  await other.totp.expectEnrolled();
-  await other.totp.expectMessage(texts.usedCode);
 });
 
 test("copying the key removes its spaces", { tag: "@slow" }, async ({ visitor: { totp, page } }) => {

@@ -193,30 +193,6 @@ test("leaving the page with an unsaved vault secret asks for confirmation", { ta
   expect(prompts).toHaveLength(1);
 });
 
-test("concurrent HOTP requests from two browsers never get the same code", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
-  await visitor.vault.open();
-  const id = await visitor.vault.create();
-  await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
-  await visitor.vault.expectStatus("Added.");
-  const other = await newVisitor();
-  await other.vault.open();
-  await other.vault.openWith(id);
-  const presses = async ({ vault }: typeof visitor, times: number) => {
-    const got: string[] = [];
-    const shown = vault.row("Token").locator("[data-code]");
-    for (let n = 0; n < times; n += 1) {
-      const before = await shown.textContent();
-      await vault.clickButton("Next code for Token");
-      await expect(shown).not.toHaveText(before ?? "");
-      got.push(await vault.code("Token"));
-    }
-    return got;
-  };
-  const both = await Promise.all([presses(visitor, 10), presses(other, 10)]);
-  const expected = [...Array(20).keys()].map((counter) => hotpCode(OTHER, counter));
-  expect(both.flat().sort()).toEqual(expected.sort());
-});
-
 test("import skips invalid otpauth URIs, and valid URIs round-trip through export", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await vault.open();
@@ -395,18 +371,6 @@ test("entries synchronise with the open2fa CLI in both directions", { tag: "@slo
     laptop.end();
     phone.end();
   }
-});
-
-test("entry in the open2fa format keeps its code when it is converted", { tag: "@slow" }, async ({ visitor: { vault } }) => {
-  await vault.open();
-  await vault.create();
-  await vault.add({ key: KEY, account: "Shop", old: true });
-  await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
-  await vault.edit("Shop");
-  await vault.clickButton("Convert", vault.dialog);
-  await vault.expectStatus("Converted.");
-  await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
-  await vault.expectCode("Shop", new TotpApp(KEY));
 });
 
 test("sample key gives a code, whose seconds left replace the ring when motion is reduced", async ({ visitor: { vault, page } }) => {

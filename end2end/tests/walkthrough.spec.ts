@@ -30,6 +30,7 @@ test.describe("with external programs", () => {
     const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
+    await expect(page.getByRole("complementary", { name: "Demo" })).toHaveCount(0);
     await overview.start();
     await emailCode.requestCode("ada@example.org");
     await expect.poll(() => mail?.emails.length).toBe(1);
