@@ -9,6 +9,6 @@ export default defineConfig<Options>({
   timeout: 300_000,
   projects: [
     { name: "slow", grep: /@slow/ },
-    { name: "console without scripts", testDir: "tests/console", use: { javaScriptEnabled: false } },
+    { name: "console without scripts", testDir: "tests/console/tasks", use: { javaScriptEnabled: false } },
   ],
 });

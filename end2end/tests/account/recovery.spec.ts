@@ -1,0 +1,15 @@
+// Account recovery. The scenarios contain the assertions; the accessibility sweep also runs them, with scripts.
+import { test } from "../../fixtures/test.ts";
+import { addressRestore, keyApproval, recoveryLink, review } from "../../visual/recovery-scenarios.ts";
+
+for (const [title, scenario, javaScriptEnabled] of [
+  ["a reported factor is suspended until its owner keeps it", review, false],
+  ["after a reset, a recovery link and an email code enrol a new factor once", recoveryLink, false],
+  ["the link to a former address restores it", addressRestore, false],
+  ["a replacement key cannot approve itself, but an operator can", keyApproval, true],
+] as const) {
+  test.describe(() => {
+    test.use({ javaScriptEnabled });
+    test(title, ({ visitor, portal }) => scenario(visitor, async () => {}, portal));
+  });
+}

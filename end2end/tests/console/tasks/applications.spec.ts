@@ -1,0 +1,117 @@
+// Adding and connecting applications in the admin console.
+import { expect } from "@playwright/test";
+import { ADMINISTRATOR, BRUNO, COMPANY, type Employee } from "../../../visual/company.ts";
+import { type AdminConsole, test } from "../../../visual/console.ts";
+
+test.use(COMPANY);
+
+const CALLBACK = "https://forge.postern.localhost/callback";
+
+/** Opens another browser with the administrator's session, so that the console's page stays as it is. */
+async function secondBrowser({ company, page }: AdminConsole): Promise<Employee> {
+  return company.newBrowser(ADMINISTRATOR, { storageState: await page.context().storageState() });
+}
+
+/** Signs the administrator in to a client, and redeems the code as its server would. Returns the status of that. */
+async function signIn(admin: AdminConsole, client_id: string, client_secret: string): Promise<number> {
+  const { page } = await secondBrowser(admin);
+  const query = new URLSearchParams({ response_type: "code", scope: "openid", client_id, redirect_uri: CALLBACK });
+  const authorization = page.waitForRequest((request) => request.url().startsWith(CALLBACK));
+  // The client has no server, so the redirect to it fails.
+  await page.goto(`/oidc/authorize?${query}`, { waitUntil: "commit" }).catch(() => {});
+  const code = new URL((await authorization).url()).searchParams.get("code") ?? "";
+  const form = { grant_type: "authorization_code", code, redirect_uri: CALLBACK, client_id, client_secret };
+  // Only browsers resolve the subdomains of localhost.
+  const { host, port } = new URL(admin.company.portal.origin);
+  return (await page.request.post(`https://127.0.0.1:${port}/oidc/token`, { form, headers: { host } })).status();
+}
+
+test("protect an application behind the proxy", async ({ adminConsole: admin }) => {
+  const bruno = await admin.company.join(BRUNO);
+  await bruno.addApp();
+  await bruno.saveCodes();
+
+  await admin.task(async () => {
+    await admin.click(admin.section("Applications"));
+    await admin.click(admin.link("Add application"));
+    await admin.click(admin.link("Reverse proxy"));
+    await admin.main.getByLabel("Name").fill("Wiki");
+    await admin.main.getByLabel("Hosts").fill("wiki.postern.localhost");
+    await admin.main.getByRole("checkbox", { name: /^staff/ }).check();
+    await admin.click(admin.button("Add application"));
+    await expect(admin.main).toContainText("Wiki was added.");
+    await admin.click(admin.link("Caddy"));
+  });
+
+  await expect(admin.main).toContainText(`forward_auth ${admin.company.portal.origin} {`);
+  await expect(admin.main).not.toContainText("127.0.0.1:3000");
+  await bruno.use("Wiki");
+  const ada = await secondBrowser(admin);
+  await ada.visit("Wiki");
+  await expect(ada.page.getByRole("main")).toContainText("staff");
+  await admin.click(admin.link("Overview"));
+  await expect(admin.main.getByText("Connected")).toBeVisible();
+  await expect(admin.main.getByRole("listitem").filter({ hasText: ADMINISTRATOR.name })).toContainText("Not allowed");
+});
+
+test("add an application with OpenID Connect", async ({ adminConsole: admin }) => {
+  await admin.task(async () => {
+    await admin.click(admin.section("Applications"));
+    await admin.click(admin.link("Add application"));
+    await admin.click(admin.link("OpenID Connect"));
+    await admin.main.getByLabel("Name").fill("Forge");
+    await admin.main.getByLabel("Redirect URIs").fill(CALLBACK);
+    await admin.main.getByRole("checkbox", { name: "Everyone with an account" }).check();
+    await admin.click(admin.button("Add application"));
+  });
+
+  await expect(admin.main).toContainText("Forge was added.");
+  const id = await admin.page.locator("#client-id").innerText();
+  const secret = await admin.secret.innerText();
+  expect(await signIn(admin, id, secret)).toBe(200);
+  await admin.click(admin.link("Done"));
+  await expect(admin.main).toContainText(id);
+  await expect(admin.main).not.toContainText(secret);
+});
+
+test("replace a client secret without a failed sign-in", async ({ adminConsole: admin }) => {
+  const { client_id = "", client_secret = "" } = admin.company.portal.apps("add", "Forge", "--redirect-uri", CALLBACK);
+  const signInWith = (secret: string) => signIn(admin, client_id, secret);
+
+  await admin.task(async () => {
+    await admin.click(admin.section("Applications"));
+    await admin.click(admin.link("Forge"));
+    await admin.click(admin.link("Replace secret"));
+    await admin.click(admin.button("Replace secret"));
+  });
+
+  const secret = await admin.secret.innerText();
+  expect(await signInWith(client_secret)).toBe(200);
+  expect(await signInWith(secret)).toBe(200);
+  await admin.click(admin.link("Done"));
+  await expect(admin.main).toContainText("No request was refused");
+
+  await admin.click(admin.link("Remove previous secret"));
+  await admin.click(admin.button("Remove previous secret"));
+  await expect(admin.main).toContainText("The previous secret was removed.");
+  expect(await signInWith(secret)).toBe(200);
+  expect(await signInWith(client_secret)).toBe(401);
+});
+
+test("add an SSH server that uses RADIUS", async ({ adminConsole: admin }) => {
+  await admin.task(async () => {
+    await admin.click(admin.section("Applications"));
+    await admin.click(admin.link("Add application"));
+    await admin.click(admin.link("RADIUS"));
+    await admin.main.getByLabel("Name").fill("Bastion");
+    await admin.main.getByLabel("Source addresses").fill("192.0.2.7");
+    await admin.main.getByRole("checkbox", { name: /^Everyone/ }).check();
+    await admin.click(admin.main.getByRole("button", { name: "Add application" }));
+  });
+  const secret = await admin.secret.innerText();
+  await expect(admin.page.locator("#pam-line")).toHaveText(`${new URL(admin.company.portal.origin).hostname}:1812 ${secret} 5`);
+
+  await admin.link("Done").click();
+  await expect(admin.main).toContainText("cannot require a passkey");
+  await expect(admin.main).not.toContainText(secret);
+});

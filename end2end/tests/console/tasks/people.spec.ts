@@ -1,0 +1,81 @@
+// The list of people, actions on several of them, and invitations.
+import { expect } from "@playwright/test";
+import { COMPANY, ZOE } from "../../../visual/company.ts";
+import { test } from "../../../visual/console.ts";
+
+test.use(COMPANY);
+
+test("invite 40 from a file", async ({ adminConsole: admin }) => {
+  const rows = Array.from({ length: 40 }, (_, index) => `person${index}@example.org,"Müller, Anna ${index}",newcomers,Leeds`);
+  const buffer = Buffer.from(["Email,Name,Groups,Office", ...rows].join("\r\n"));
+
+  await admin.task(async () => {
+    await admin.click(admin.section("People"));
+    await admin.click(admin.link("Import CSV"));
+    await admin.main.getByLabel("CSV file").setInputFiles({ name: "people.csv", mimeType: "text/csv", buffer });
+    await admin.click(admin.button("Preview"));
+    await admin.expectHeading("Invite 40 people?");
+    await expect(admin.rows).toHaveCount(40);
+    await expect(admin.main).toContainText(/Groups that will be created\s*newcomers/);
+    await expect(admin.main).toContainText(/Ignored columns\s*Office/);
+    expect(admin.company.mail.to("person0@example.org")).toBeUndefined();
+    await admin.click(admin.button("Send 40 invitations"));
+  });
+
+  await admin.expectMessage("Invited: 40.");
+  await expect(admin.rows).toHaveCount(40);
+  await expect(admin.rows.first()).toContainText(/Müller, Anna 0.*Invited.*newcomers/);
+  await admin.company.mail.read("person39@example.org", /invited/);
+});
+
+test("see who has no factor and remind them", async ({ adminConsole: admin }) => {
+  const { zoe } = await admin.fill();
+
+  await admin.task(async () => {
+    await admin.click(admin.section("People"));
+    await admin.click(admin.link("No second factor 1"));
+    await expect(admin.rows).toContainText([ZOE.name]);
+    await admin.main.getByRole("checkbox", { name: `Select ${ZOE.name}` }).check();
+    await admin.click(admin.link("Select all 1"));
+    await admin.click(admin.button("Send reminder"));
+    await admin.expectHeading("Remind 1 person to add a second factor?");
+    await expect(admin.main.getByRole("list", { name: "People affected" })).toContainText(ZOE.address);
+    await admin.click(admin.button("Send reminder"));
+  });
+
+  await expect(admin.rows).toContainText([/Zoë Martin.*Reminder on its way/]);
+  const email = await admin.company.mail.read(ZOE.address, /Add a second factor/);
+  await zoe.page.goto(email.text?.match(/http\S+\/account\/add/)?.[0] ?? "");
+  await expect(zoe.page.getByRole("main")).toContainText(/authenticator app/i);
+});
+
+test("add ten people to a group", async ({ adminConsole: admin }) => {
+  admin.inviteMany();
+  admin.company.portal.groups("create", "newcomers");
+
+  await admin.task(async () => {
+    await admin.click(admin.section("People"));
+    await expect(admin.button("Add to group")).toBeHidden();
+    for (const row of await admin.rows.filter({ hasText: "Invited" }).all()) await row.getByRole("checkbox").check();
+    await admin.click(admin.button("Add to group"));
+    await admin.expectHeading("Add 10 people to a group?");
+    await admin.main.getByRole("combobox", { name: "Group" }).selectOption("newcomers");
+    await admin.click(admin.button("Add to group"));
+  });
+
+  await admin.expectMessage("10 people were added to newcomers.");
+  await admin.go("/people?group=newcomers");
+  await expect(admin.rows).toHaveCount(10);
+});
+
+test("on a phone, the actions are in a menu", async ({ adminConsole: admin }) => {
+  admin.inviteMany();
+  await admin.page.setViewportSize({ width: 390, height: 844 });
+  await admin.go("/people");
+  await admin.main.getByRole("checkbox", { name: "Select Grace Liu" }).check();
+  await admin.openMenu(admin.button("Actions"));
+  await admin.click(admin.button("Revoke invitation"));
+  await admin.click(admin.button("Revoke invitation"));
+  await admin.click(admin.link("Back to people"));
+  await expect(admin.rows.filter({ hasText: "Grace Liu" })).toContainText("Revoked");
+});

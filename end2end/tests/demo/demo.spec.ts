@@ -1,0 +1,56 @@
+// The demo's inbox and authenticator, as a new user of the program uses them.
+import { expect, test } from "../../fixtures/test.ts";
+import { texts } from "../../pages/texts.ts";
+import { CODE_CLICKS, clickThrough } from "../../pages/walkthrough.ts";
+
+for (const javaScriptEnabled of [true, false]) {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+    test.use({ javaScriptEnabled });
+
+    test("three factors are verified on their own pages, and the security key can be skipped", async ({ visitor }) => {
+      const { overview, securityKeys, page } = visitor;
+      await overview.open();
+      await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
+      await overview.expectNotBegun();
+
+      await clickThrough(visitor, CODE_CLICKS);
+      await securityKeys.followLink("Skip this step");
+      await expect(overview.protection).toBeInViewport();
+      await expect(overview.method("Passkey")).toContainText("Next step");
+      await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
+      await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
+      await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);
+      await overview.expectLevel(2, "email and a code, or a trusted browser");
+    });
+
+    test("replaying the explained code is refused", async ({ visitor: { hotp } }) => {
+      await hotp.open();
+      await hotp.choose();
+      await hotp.press(texts.useCode);
+      await hotp.press("Replay this code");
+      await hotp.expectMessage(texts.usedOrSkipped);
+    });
+  });
+}
+
+test("demo authenticator shows the codes of later time steps without a reload", async ({ visitor: { totp, page }, portal }) => {
+  await page.clock.install();
+  await totp.open();
+  await totp.choose();
+  const button = page.getByRole("button", { name: texts.useCode });
+  const first = await button.getAttribute("value");
+  await page.clock.fastForward(180_000);
+  portal.clock.advance(180);
+  await expect(button).not.toHaveAttribute("value", first ?? "");
+  await totp.press(texts.useCode);
+  await totp.expectEnrolled();
+});
+
+test("QR code comes before the code field on a phone", async ({ visitor: { totp, page } }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await totp.open();
+  await totp.choose();
+  const qr = await totp.qr.boundingBox();
+  const field = await totp.code.boundingBox();
+  expect(qr?.y).toBeLessThan(field?.y ?? 0);
+});

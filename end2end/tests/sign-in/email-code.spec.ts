@@ -1,0 +1,62 @@
+// Email code verification: success and error cases.
+import { expect, test } from "../../fixtures/test.ts";
+import { texts } from "../../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../../fixtures/clock.ts";
+
+/** Returns a code that differs in the last digit. */
+const wrong = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
+
+test("invalid address is rejected and stays in the field", { tag: "@slow" }, async ({ visitor: { emailCode } }) => {
+  await emailCode.open();
+  for (const [typed, message] of [
+    ["", "Enter your email address."],
+    ["ada", texts.notAnAddress],
+    ["ada@localhost", texts.notAnAddress],
+    ["ada@example.org\u0000", texts.notAnAddress],
+    ["jürgen@example.org", texts.notAscii],
+    [`${"a".repeat(65)}@example.org`, "That address is too long."],
+  ] as const) {
+    await emailCode.requestCode(typed);
+    await emailCode.expectMessage(message);
+    await expect(emailCode.address).toHaveAttribute("aria-invalid", "true");
+    if (!typed.includes("\u0000")) await expect(emailCode.address).toHaveValue(typed);
+  }
+});
+
+test("wrong code uses an attempt, a malformed one does not, and the correct one is accepted", async ({ visitor }) => {
+  const { emailCode } = visitor;
+  const code = await visitor.requestEmailCode();
+  await emailCode.type("");
+  await emailCode.expectMessage(texts.noCode);
+  await emailCode.type("12345");
+  await emailCode.expectMessage(texts.notAnEmailCode, "6 digits and nothing else");
+  await emailCode.type(wrong(code));
+  await emailCode.expectMessage(texts.wrongCode);
+  await expect(emailCode.page.getByText("4 attempts left.")).toBeVisible();
+  await expect(emailCode.code).toHaveAttribute("aria-invalid", "true");
+  await expect(emailCode.code).toHaveValue("");
+  await emailCode.type(` ${code.slice(0, 3)}-${code.slice(3)} `);
+  await emailCode.expectMessage(texts.accepted);
+});
+
+test("resending after the cooldown invalidates the previous code", { tag: "@slow" }, async ({ visitor, portal }) => {
+  await visitor.page.clock.install();
+  const { emailCode, outbox } = visitor;
+  const old = await visitor.requestEmailCode();
+  await emailCode.resend();
+  await emailCode.expectMessage(texts.sentAMomentAgo, /in \d+ seconds/);
+  // The countdown runs in the browser.
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
+  await emailCode.expectMessage(texts.sendNow);
+  await emailCode.resend();
+  await emailCode.expectMessage(texts.sentAnew);
+  const fresh = await visitor.readCode();
+  expect(fresh).not.toBe(old);
+  await emailCode.type(old);
+  await emailCode.expectMessage(texts.wrongCode);
+  await emailCode.type(fresh);
+  await emailCode.expectMessage(texts.accepted);
+  await outbox.open();
+  await expect(outbox.emails).toHaveCount(2);
+});

@@ -1,0 +1,77 @@
+// The same factors with external programs: a mail server, a camera, and an authenticator app.
+import { TotpApp, type TotpSettings, scan } from "../../fixtures/authenticator.ts";
+import { expect, test } from "../../fixtures/test.ts";
+import { texts } from "../../pages/texts.ts";
+
+test.describe("mail server", () => {
+  test.use({ mailDelivery: "mail server" });
+
+  test("receives an email with the code in its subject, text and HTML", async ({ visitor, mail, portal }) => {
+    const { emailCode } = visitor;
+    await emailCode.open();
+    await emailCode.requestCode("Ada.Byron@Example.org");
+    await expect.poll(() => mail?.emails.length).toBe(1);
+    const email = mail?.to("Ada.Byron@Example.org") ?? mail?.to("Ada.Byron@example.org");
+    const code = email?.subject?.match(/^Postern: (\d{6}) is your code$/)?.[1] ?? "";
+    expect(code, email?.subject).toMatch(/^\d{6}$/);
+    expect(email?.from?.address).toBe("door@example.org");
+    expect(email?.text?.split(/\r?\n/)).toContain(code);
+    expect(email?.html).toContain(code);
+    for (const part of [email?.text, email?.html]) {
+      expect(part).toContain(`${portal.origin}/enter-code?form=confirm-address`);
+      expect(part).toContain("Nobody can get in without this code.");
+      expect(part).toContain("5 minutes");
+    }
+
+    await emailCode.type(`${code.slice(0, 3)} ${code.slice(3)} `);
+    await emailCode.expectMessage(texts.accepted);
+    expect(portal.hasLoggedCode(code), portal.log).toBe(false);
+    expect(portal.log).not.toMatch(/ada\.byron/i);
+  });
+});
+
+const ALGORITHMS = ["SHA1", "SHA256", "SHA512"] as const;
+
+for (const algorithm of ALGORITHMS) {
+  test(`with ${algorithm}, QR code, key and link agree and oathtool's codes are accepted for all digits and periods`, { tag: algorithm === "SHA256" ? [] : "@slow" }, async ({ visitor, portal }) => {
+    const { totp, page } = { totp: visitor.totp, page: visitor.page };
+    await totp.open();
+    for (const setting of settings(algorithm)) {
+      await totp.choose(setting);
+      const scanned = scan(await page.screenshot({ fullPage: true }));
+      const key = await totp.key();
+      expect(await totp.link()).toBe(scanned);
+      expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor%20%28[0-9A-F]{4}%29\?secret=[A-Z2-7]+&issuer=Postern&/);
+      expect(key).toMatch(/^([A-Z2-7]{4} )*[A-Z2-7]{1,4}$/);
+      const app = TotpApp.fromUri(scanned);
+      expect(app.setting).toEqual(setting);
+      expect(key.replaceAll(" ", "")).toBe(app.key);
+      expect(app.key).toHaveLength({ SHA1: 32, SHA256: 52, SHA512: 103 }[algorithm]);
+      await expect(page.getByText(`${algorithm}, ${setting.digits} digits, every ${setting.period} seconds`)).toBeVisible();
+
+      await totp.type(app.now());
+      await totp.expectEnrolled();
+      await totp.type(new TotpApp(key, setting).next());
+      await totp.expectMessage(texts.accepted);
+      await totp.remove();
+      expect(portal.log).not.toContain(app.key);
+    }
+  });
+}
+
+function settings(algorithm: TotpSettings["algorithm"]): TotpSettings[] {
+  const all: TotpSettings[] = [];
+  for (const digits of [6, 8] as const) for (const period of [30, 60]) all.push({ algorithm, digits, period });
+  return all;
+}
+
+test("QR code scans in the dark theme on a phone and contains the confirmed address", { tag: "@slow" }, async ({ visitor }) => {
+  await visitor.page.emulateMedia({ colorScheme: "dark" });
+  await visitor.page.setViewportSize({ width: 390, height: 844 });
+  await visitor.confirmAddress("ada+keys@example.org");
+  await visitor.totp.open();
+  await visitor.totp.choose();
+  const scanned = scan(await visitor.totp.qr.screenshot());
+  expect(scanned).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org%20%28");
+  expect(await visitor.totp.link()).toBe(scanned);
+});

@@ -1,0 +1,85 @@
+// Forward auth for applications behind a reverse proxy.
+import { type Browser, type Page, expect } from "@playwright/test";
+import { Monitor } from "../../fixtures/monitor.ts";
+import type { Postern } from "../../fixtures/postern.ts";
+import { test } from "../../fixtures/test.ts";
+import { Visitor } from "../../pages/visitor.ts";
+import { Proxy, RULES, applicationScenario } from "../../visual/gate-scenarios.ts";
+
+test.use({ rules: RULES, ignoreHTTPSErrors: true });
+
+test("signing in returns to the application, and each denied request shows its reason", async ({ browser, portal }) => {
+  // The scenario asserts every page. Its checkpoints are for the accessibility tests.
+  await applicationScenario(browser, portal, () => async () => {});
+});
+
+const CALENDAR = "https://calendar.postern.localhost";
+
+/** Returns a browser behind the proxy in which Ada has created her account. `open` opens a URL in a new tab. */
+async function signedInBrowser(browser: Browser, portal: Postern) {
+  const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
+  await new Proxy(context, portal).start();
+  const open = async (url: string) => {
+    const page = await context.newPage();
+    await page.goto(url, { waitUntil: "commit" });
+    return page;
+  };
+  const signIn = async (page: Page) => {
+    await page.waitForURL(/\/sign-in/);
+    const visitor = new Visitor(page, new Monitor(portal.origin));
+    await visitor.signIn.requestCode("ada@example.org");
+    await visitor.signIn.code.fill(await visitor.readCode());
+  };
+  const portalTab = await open("/sign-in");
+  await signIn(portalTab);
+  await portalTab.waitForURL("/account");
+  const signOut = async () => {
+    await portalTab.goto("/sign-out");
+    await portalTab.getByRole("main").getByRole("button", { name: "Sign out" }).click();
+    await portalTab.waitForURL("/sign-in");
+    // Skips the cooldown between two email codes.
+    portal.clock.advance(60);
+  };
+  return { open, signIn, signOut };
+}
+
+async function expectApplication(page: Page, url: string) {
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Hello ada@example.org");
+  expect(page.url()).toBe(url);
+}
+
+test("each tab returns to its own URL, with its fragment and a long query", async ({ browser, portal }) => {
+  const { open, signIn, signOut } = await signedInBrowser(browser, portal);
+  await signOut();
+  const urls = [`${CALENDAR}/app#/board/7`, `${CALENDAR}/two#b`, `${CALENDAR}/explore?q=${"x".repeat(1_200)}`] as const;
+  const first = await open(urls[0]);
+  const second = await open(urls[1]);
+  const third = await open(urls[2]);
+  await signIn(first);
+  await expectApplication(first, urls[0]);
+  await second.reload({ waitUntil: "commit" });
+  await expectApplication(second, urls[1]);
+  await third.reload({ waitUntil: "commit" });
+  await expectApplication(third, urls[2]);
+});
+
+test("five pages that open at once all reach the application", async ({ browser, portal }) => {
+  const { open } = await signedInBrowser(browser, portal);
+  const urls = [1, 2, 3, 4, 5].map((page) => `${CALENDAR}/${page}`);
+  await Promise.all(urls.map(async (url) => expectApplication(await open(url), url)));
+});
+
+test("form that is posted after the session ended can be sent again after signing in", async ({ browser, portal }) => {
+  const { open, signIn, signOut } = await signedInBrowser(browser, portal);
+  const editor = await open(`${CALENDAR}/edit`);
+  await editor.getByLabel("Text").fill("draft");
+  await signOut();
+  await editor.getByRole("button", { name: "Save" }).click();
+  const opened = editor.context().waitForEvent("page");
+  await editor.getByRole("link", { name: "Sign in" }).click();
+  const tab = await opened;
+  await signIn(tab);
+  await expectApplication(tab, `${CALENDAR}/edit`);
+  await editor.reload();
+  await expect(editor.getByText("text=draft")).toBeVisible();
+});

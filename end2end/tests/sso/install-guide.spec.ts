@@ -1,0 +1,222 @@
+// Follows the guides from the package to a protected application, with the commands that they print and the proxy
+// configuration that the console shows.
+import { once } from "node:events";
+import { readdirSync } from "node:fs";
+import { type Server, createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { type APIRequestContext, type Browser, type Page, test as base, expect } from "@playwright/test";
+import { codeBlocks, commands } from "../../fixtures/guides.ts";
+import "../../fixtures/localhost.ts";
+import { DOMAIN, Machine } from "../../fixtures/machine.ts";
+import { MailServer } from "../../fixtures/mail.ts";
+import { Monitor } from "../../fixtures/monitor.ts";
+import { freePort } from "../../fixtures/process.ts";
+import { Caddy, Nginx, type ReverseProxy } from "../../fixtures/reverse-proxy.ts";
+import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
+import { toolPath } from "../../fixtures/tools.ts";
+import { SetupPage } from "../../pages/setup.ts";
+import { SignIn } from "../../pages/sign-in.ts";
+import { texts } from "../../pages/texts.ts";
+import { ADA } from "../../pages/visitor.ts";
+
+const INSTALL = "getting-started/install.md";
+const BEHIND_PROXY = "tasks/run-behind-a-reverse-proxy.md";
+const PORTAL = `mfa.${DOMAIN}`;
+const WIKI = `wiki.${DOMAIN}`;
+const NOTES = `notes.${DOMAIN}`;
+
+const PROXIES = [
+  { title: "Debian's nginx", Kind: Nginx, program: () => "/usr/sbin/nginx" },
+  { title: "Debian's Caddy", Kind: Caddy, program: () => "/usr/bin/caddy" },
+  { title: "current Caddy", Kind: Caddy, program: () => toolPath("caddy") },
+];
+
+/** An application without a sign-in of its own. Its page shows its name and the identity headers. */
+class Application {
+  readonly requestedHosts: string[] = [];
+  private readonly server: Server;
+
+  constructor(readonly name: string, readonly host: string) {
+    this.server = createServer(({ headers }, response) => {
+      this.requestedHosts.push(new URL(`https://${headers.host}`).hostname);
+      response.setHeader("content-type", "text/html");
+      response.end(`<h1>${name}: ${headers["remote-email"]} at level ${headers["remote-level"]}</h1>`);
+    });
+  }
+
+  get address(): string {
+    return `127.0.0.1:${(this.server.address() as AddressInfo).port}`;
+  }
+
+  /** What the page shows to the administrator, who has signed in with a passkey. */
+  get greeting(): string {
+    return `${this.name}: ${ADA} at level 3`;
+  }
+
+  async serve(use: (application: Application) => Promise<void>) {
+    await once(this.server.listen(0, "127.0.0.1"), "listening");
+    await use(this);
+    this.server.close();
+  }
+}
+
+interface Fixtures {
+  machine: Machine;
+  mail: MailServer;
+  wiki: Application;
+  notes: Application;
+}
+
+const withMachine = base.extend<Fixtures>({
+  machine: async ({}, use) => {
+    const machine = new Machine();
+    await use(machine);
+    await machine.stop();
+  },
+  mail: async ({}, use) => {
+    const mail = await MailServer.start();
+    await use(mail);
+    await mail.stop();
+  },
+  wiki: ({}, use) => new Application("Wiki", WIKI).serve(use),
+  notes: ({}, use) => new Application("Notes", NOTES).serve(use),
+});
+
+withMachine.use({ ignoreHTTPSErrors: true });
+
+/** Runs the commands of the installation guide, and returns the set-up link. `tls` are the last answers to `postern init`. */
+async function install(machine: Machine, mail: MailServer, origin: string, tls: string[]): Promise<string> {
+  const steps = commands(INSTALL, "Steps");
+  expect(steps.length, steps.join("\n")).toBeLessThanOrEqual(4);
+  const noLogin = "";
+  const defaultSender = "";
+  const answers = ["Example", DOMAIN, origin, new URL(mail.url).host, noLogin, defaultSender, ...tls];
+  let output = "";
+  for (const command of steps) output = await machine.run(command, command.endsWith(" init") ? answers : []);
+  const link = output.split(/\s+/).find((word) => word.startsWith(`${origin}/`));
+  if (!link) throw new Error(`the last command printed no link:\n${output}`);
+  return link;
+}
+
+async function becomeAdministrator(page: Page, link: string) {
+  await SecurityKey.plugIn(page, KINDS["this device"]);
+  await new SetupPage(page, new Monitor(new URL(link).origin)).complete(link, "Ada Lovelace", ADA);
+  expect(new URL(page.url()).pathname).toBe("/admin");
+}
+
+/** Adds an application in the console, which then shows its Connection tab. */
+async function addApplication(page: Page, origin: string, application: Application) {
+  const main = page.getByRole("main");
+  await page.goto(`${origin}/admin`);
+  await page.getByRole("navigation").getByRole("link", { name: /^Applications/ }).click();
+  await main.getByRole("link", { name: "Add application" }).first().click();
+  await main.getByRole("link", { name: "Reverse proxy" }).click();
+  await main.getByLabel("Name").fill(application.name);
+  await main.getByLabel("Hosts").fill(application.host);
+  await main.getByRole("checkbox", { name: "Everyone with an account" }).check();
+  await main.getByRole("button", { name: "Add application" }).click();
+  await expect(main).toContainText(`${application.name} was added.`);
+}
+
+/** Copies the one block from the Connection tab into the proxy, with the application's own address. */
+async function pasteConfiguration(page: Page, proxy: ReverseProxy, application: Application) {
+  await page.getByRole("link", { name: proxy.name, exact: true }).click();
+  await page.waitForURL(/proxy=/);
+  const block = await page.locator(".proxy-files code").innerText();
+  await proxy.paste(block.replace("127.0.0.1:8080", application.address));
+}
+
+function pageUrl(proxy: ReverseProxy, application: Application): string {
+  return `https://${application.host}:${proxy.ports.https}/page?a=b`;
+}
+
+async function expectToOpen(page: Page, proxy: ReverseProxy, application: Application) {
+  await page.goto(pageUrl(proxy, application), { waitUntil: "commit" });
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(application.greeting);
+  expect(page.url()).toBe(pageUrl(proxy, application));
+}
+
+/** The set-up link has not proved the administrator's address, so an email code is needed once. */
+async function openFirstApplication(page: Page, mail: MailServer, proxy: ReverseProxy, application: Application) {
+  await page.goto(pageUrl(proxy, application));
+  await page.getByRole("button", { name: "Send code" }).click();
+  await page.getByLabel(texts.emailCode).fill(await mail.code(ADA));
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(application.greeting);
+  expect(page.url()).toBe(pageUrl(proxy, application));
+}
+
+/** Checks that neither forged headers nor the host of a second application open the first, and protects the second. */
+async function expectProtection(page: Page, stranger: APIRequestContext, origin: string, proxy: ReverseProxy, wiki: Application, notes: Application) {
+  const url = pageUrl(proxy, wiki);
+  const forged = { "remote-email": "root@example.org", "remote-level": "1" };
+  expect((await stranger.get(url, { headers: forged })).status()).toBe(401);
+  expect(await (await page.request.get(url, { headers: forged })).text()).toContain(wiki.greeting);
+  const plain = await stranger.get(`http://${WIKI}:${proxy.ports.http}/page`, { maxRedirects: 0 });
+  expect(plain.headers().location).toMatch(/^https:\/\/wiki\.postern\.localhost(:\d+)?\/page$/);
+
+  // The gate now allows this host, while the proxy does not know it yet.
+  await addApplication(page, origin, notes);
+  await page.request.get(url, { headers: { host: NOTES } });
+  expect(wiki.requestedHosts).not.toContain(NOTES);
+
+  await pasteConfiguration(page, proxy, notes);
+  await expectToOpen(page, proxy, notes);
+  await expectToOpen(page, proxy, wiki);
+}
+
+/** Opens a URL in a new browser, verifies an email address there, and returns the page that follows. */
+async function verifyEmail(browser: Browser, mail: MailServer, url: string, address: string): Promise<Page> {
+  const page = await browser.newPage({ ignoreHTTPSErrors: true });
+  await page.goto(url);
+  const signIn = new SignIn(page, new Monitor(new URL(page.url()).origin));
+  await signIn.requestCode(address);
+  await signIn.type(await mail.code(address));
+  return page;
+}
+
+for (const { title, Kind, program } of PROXIES) {
+  const test = withMachine.extend<{ reverseProxy: ReverseProxy }>({
+    reverseProxy: async ({ machine }, use) => {
+      const proxy = new Kind(program(), machine, { https: await freePort(), http: await freePort() });
+      await use(proxy);
+      await proxy.stop();
+    },
+  });
+
+  test(`the guides lead to protected applications with Postern behind ${title}`, { tag: "@slow" }, async ({ browser, page, request, machine, mail, reverseProxy: proxy, wiki, notes }) => {
+    const origin = `https://${PORTAL}:${proxy.ports.https}`;
+    // The default port may be in use.
+    const address = `127.0.0.1:${await freePort()}`;
+    machine.variables.POSTERN_ADDRESS = address;
+    const link = await install(machine, mail, origin, ["proxy"]);
+    const [portalBlock] = codeBlocks(BEHIND_PROXY, `Steps for ${proxy.name}`, proxy.language);
+    await proxy.paste(portalBlock.replaceAll("mfa.example.org", PORTAL).replace("127.0.0.1:3000", address));
+    await becomeAdministrator(page, link);
+    await addApplication(page, origin, wiki);
+    await pasteConfiguration(page, proxy, wiki);
+    await openFirstApplication(page, mail, proxy, wiki);
+    await expectProtection(page, request, origin, proxy, wiki, notes);
+
+    for (const endpoint of ["auth-request", "forward-auth"]) {
+      const response = await request.get(`${origin}/api/v1/${endpoint}`);
+      expect(response.status()).toBe(403);
+      expect(await response.text(), "the proxy itself refuses").not.toContain("urn:postern");
+    }
+    const stranger = await verifyEmail(browser, mail, pageUrl(proxy, wiki), `eve@${DOMAIN}`);
+    await expect(stranger.getByRole("heading", { level: 1 })).toHaveText("There is no account for this email address");
+    const withoutPasskey = await verifyEmail(browser, mail, pageUrl(proxy, wiki), ADA);
+    expect((await withoutPasskey.request.get(pageUrl(proxy, wiki))).status(), "an email code is not enough").toBe(401);
+    await expect.poll(() => readdirSync(machine.path("/var/lib/postern/backups"))).toContainEqual(expect.stringMatching(/\.backup$/));
+  });
+
+  test(`the guides lead to applications behind ${title} when Postern terminates TLS`, { tag: "@slow" }, async ({ page, request, machine, mail, reverseProxy: proxy, wiki, notes }) => {
+    const origin = `https://${PORTAL}:${await freePort()}`;
+    const proxyAddress = "127.0.0.1";
+    const link = await install(machine, mail, origin, ["files", machine.tls.chain, machine.tls.key, proxyAddress]);
+    await becomeAdministrator(page, link);
+    await addApplication(page, origin, wiki);
+    await pasteConfiguration(page, proxy, wiki);
+    await openFirstApplication(page, mail, proxy, wiki);
+    await expectProtection(page, request, origin, proxy, wiki, notes);
+  });
+}

@@ -1,0 +1,135 @@
+// Unlocking the vault with a security key, and offline use.
+import type { Page } from "@playwright/test";
+import { TotpApp } from "../../fixtures/authenticator.ts";
+import { KINDS, SecurityKey } from "../../fixtures/security-key.ts";
+import { expect, test } from "../../fixtures/test.ts";
+
+const KEY = "JBSWY3DPEHPK3PXP";
+const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+
+test("security key opens the vault until it is removed, and its PRF output is never sent", async ({ visitor }) => {
+  const { vault, account, removeFactor, page } = visitor;
+  await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
+  const sent: string[] = [];
+  page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
+  await vault.open();
+  await vault.clickButton("Use security key");
+  await vault.expectStatus("None of your security keys opens a vault.");
+  await vault.create();
+  await vault.choose("Open with a security key");
+  await vault.expectStatus("You need an account with a security key.");
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  await visitor.addKey();
+  await vault.open();
+  await vault.expectOpen();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.choose("Open with a security key");
+  await vault.expectStatus("This security key now opens your vault.");
+  await vault.choose("Close vault");
+  await vault.clickButton("Use security key");
+  await expect(vault.row("GitHub")).toBeVisible();
+  // Includes the quotes, because random values may contain the same letters.
+  expect(sent.map(decodeURIComponent).join("\n")).not.toMatch(/"(prf|results)"/);
+  expect(sent.filter((request) => request.includes("wrapped_vault_id"))).toHaveLength(1);
+
+  await vault.choose("Close vault");
+  await account.open();
+  await account.startRemoval("Passkey");
+  await removeFactor.confirm();
+  await vault.open();
+  await vault.clickButton("Use security key");
+  await vault.expectStatus("None of your security keys opens a vault.");
+});
+
+test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
+  const { vault, account, page } = visitor;
+  const context = page.context();
+  await visitor.signInByEmail();
+  await vault.open();
+  await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.expectStatus("Added.");
+  await vault.useOffline(true);
+  await vault.expectStatus("You can now open this vault offline.");
+  await vault.add({ key: OTHER, issuer: "Later" });
+  await vault.expectStatus("Added.");
+  expect(await storage(page)).toEqual({ workers: 1, caches: 1, databases: 1 });
+
+  monitor.allowLostResponses();
+  await context.setOffline(true);
+  await page.reload();
+  await vault.expectStatus("We can’t reach the server.", "last stored on this device");
+  await expect(vault.rows).toHaveCount(2);
+  const github = new TotpApp(KEY);
+  await vault.expectCode("GitHub", github);
+  await expect(page.getByRole("button", { name: "Sign out" })).toHaveCount(0);
+  await vault.edit("Later");
+  await vault.clickButton("Delete", vault.dialog);
+  await vault.expectStatus("Nothing was changed.");
+  await context.setOffline(false);
+  await vault.reload();
+  await vault.expectOpen();
+  await expect(vault.rows).toHaveCount(2);
+
+  // Changing the language changes the cache version and replaces the cached page.
+  const [before] = await page.evaluate(() => caches.keys());
+  await vault.press("Deutsch");
+  await page.evaluate(async () => (await navigator.serviceWorker.getRegistration("/vault"))?.update());
+  await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([expect.not.stringMatching(before ?? "")]);
+  await context.setOffline(true);
+  await page.reload();
+  await vault.expectStatus("Der Server ist nicht erreichbar.");
+  await context.setOffline(false);
+
+  await account.open();
+  await account.signOut();
+  await expect.poll(() => storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
+});
+
+test("security key opens the offline copy, and clearing the checkbox deletes the copy", { tag: "@slow" }, async ({ visitor, monitor }) => {
+  const { vault, page } = visitor;
+  await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  await visitor.addKey();
+  await vault.open();
+  const id = await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.useOffline(true);
+  await vault.expectStatus("You can now open this vault offline.");
+  await vault.choose("Open with a security key");
+  await vault.expectStatus("This security key now opens your vault.");
+  await vault.choose("Close vault");
+  // Simulates session expiry.
+  await page.context().clearCookies();
+  await vault.reload();
+  await vault.clickButton("Use security key");
+  await vault.expectOpen();
+  await vault.choose("Close vault");
+  monitor.allowLostResponses();
+  await page.context().setOffline(true);
+  await page.reload();
+  await vault.clickButton("Use security key");
+  await vault.expectStatus("We can’t reach the server.");
+  await expect(vault.row("GitHub")).toBeVisible();
+  await page.context().setOffline(false);
+  const { vault: other } = await visitor.newTab();
+  await other.open();
+  await other.openWith(id);
+  await other.expectOpen();
+  await vault.useOffline(false);
+  await vault.expectStatus("The copy on this device was deleted.");
+  await other.add({ key: OTHER, issuer: "Later" });
+  await other.expectStatus("Added.");
+  expect(await storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
+});
+
+/** Counts what the portal's pages stored in the browser. */
+function storage(page: Page) {
+  return page.evaluate(async () => ({
+    workers: (await navigator.serviceWorker.getRegistrations()).length,
+    caches: (await caches.keys()).length,
+    databases: (await indexedDB.databases()).length,
+  }));
+}

@@ -1,0 +1,391 @@
+// The vault: created, filled, opened in another browser, edited by two browsers at once, exported.
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { Locator } from "@playwright/test";
+import * as base32 from "../../../public/vault/base32.js";
+import { TotpApp, hotpCode } from "../../fixtures/authenticator.ts";
+import { Open2fa } from "../../fixtures/open2fa.ts";
+import { expect, test } from "../../fixtures/test.ts";
+
+const KEY = "JBSWY3DPEHPK3PXP";
+const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+
+test("new vault shows its secret once and opens with it in another browser", async ({ visitor, newVisitor }) => {
+  const { vault, overview, page } = visitor;
+  await overview.open();
+  await overview.followLink("Vault", page.getByRole("navigation").first());
+  await vault.expectHeading("Your vault");
+  const id = await vault.create();
+  expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
+  await expect(page.locator("body")).not.toContainText(id);
+  await vault.add({ key: "jbsw y3dp ehpk 3pxp", issuer: "GitHub", account: "ada" });
+  await vault.expectStatus("Added.", "New entries: 1.");
+  await vault.add({ key: `otpauth://totp/Registrar:ada?secret=${OTHER}&issuer=Registrar&algorithm=SHA256&digits=8&period=60` });
+  const codes = async ({ vault }: typeof visitor) => {
+    const github = new TotpApp(KEY);
+    const registrar = new TotpApp(OTHER, { algorithm: "SHA256", digits: 8, period: 60 });
+    await expect(async () => {
+      expect([await vault.code("GitHub"), await vault.code("Registrar")]).toEqual([github.now(), registrar.now()]);
+    }).toPass();
+  };
+  await codes(visitor);
+  await vault.reload();
+  await vault.expectOpen();
+  await codes(visitor);
+
+  const other = await newVisitor();
+  await other.vault.open();
+  await other.vault.openWith(id.toUpperCase().replaceAll("-", ""));
+  await other.vault.expectOpen();
+  await codes(other);
+  await other.vault.choose("Close vault");
+  await expect(other.vault.rows).toHaveCount(0);
+  await expect(other.vault.idField).toBeFocused();
+  await other.vault.reload();
+  await expect(other.page.getByRole("button", { name: "Create a vault" })).toBeVisible();
+});
+
+test("current code can be copied, and the next one appears shortly before it expires", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.clock.install();
+  await vault.open();
+  await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
+  await vault.expectStatus("Added.");
+  // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
+  const step = Math.floor(Date.now() / 15_000) + 4;
+  await page.clock.pauseAt(step * 15_000 + 1_000);
+  await expect.poll(() => vault.code("GitHub")).toBe(hotpCode(KEY, step));
+  const next = vault.row("GitHub").locator("[data-next-code]");
+  await expect(next).toBeEmpty();
+  await vault.clickButton(/^Copy code/);
+  await vault.expectStatus("Copied.", "GitHub");
+  await page.clock.fastForward(11_000);
+  await expect(next).toHaveText(`next: ${hotpCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
+  const field = (await vault.openAddDialog()).getByLabel("Setup key");
+  await field.press("ControlOrMeta+v");
+  await expect(field).toHaveValue(hotpCode(KEY, step));
+});
+
+test("wrong device clock shows a warning and correct codes", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.addInitScript(() => {
+    const now = Date.now.bind(Date);
+    Date.now = () => now() + 130_000;
+  });
+  await vault.open();
+  await vault.create();
+  await vault.expectStatus("The clock of this device is 3 minutes fast.");
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  const github = new TotpApp(KEY);
+  await vault.expectCode("GitHub", github);
+});
+
+test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.create();
+  await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
+  await vault.expectStatus("New entries: 2.");
+  await page.getByLabel("Search").fill("nothing");
+  await expect(page.getByText("No entries found")).toBeVisible();
+  await vault.choose("Close vault");
+  await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await expect(vault.rows).toHaveCount(1);
+});
+
+test("conflicting edit from another device is reported, and a deletion can be undone", async ({ visitor, newVisitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  const id = await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
+  await vault.expectStatus("Added.");
+  const other = await newVisitor();
+  await other.vault.open();
+  await other.vault.openWith(id);
+  await expect(other.vault.row("GitHub")).toBeVisible();
+
+  await vault.edit("GitHub");
+  await vault.dialog.getByLabel("Service").fill("Forge");
+  await vault.clickButton("Save", vault.dialog);
+  await vault.expectStatus("Saved.");
+  await expect(vault.row("Forge")).toBeVisible();
+
+  await other.vault.edit("GitHub");
+  await other.vault.dialog.getByLabel("Service").fill("Mine");
+  await other.vault.clickButton("Save", other.vault.dialog);
+  await other.vault.expectStatus("This entry was changed on another device.");
+  await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
+  await other.vault.dialog.getByLabel("Service").fill("Mine");
+  await other.vault.clickButton("Save", other.vault.dialog);
+  await other.vault.expectStatus("Saved.");
+  await expect(other.vault.row("Mine")).toBeVisible();
+  await vault.choose("Refresh");
+  await expect(vault.row("Mine")).toBeVisible();
+
+  await vault.edit("Mine");
+  await vault.clickButton("Delete", vault.dialog);
+  await vault.expectStatus("Deleted.", "Mine was deleted.");
+  await expect(vault.rows).toHaveCount(0);
+  await vault.clickButton("Undo");
+  await vault.expectStatus("Restored.");
+  await expect(vault.row("Mine")).toBeVisible();
+  expect(await vault.code("Mine")).toMatch(/^\d{6}$/);
+  await other.vault.choose("Refresh");
+  await expect(other.vault.row("Mine")).toBeVisible();
+});
+
+test("change whose response is lost is reconciled, and a deletion can still be undone", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  await vault.create();
+  await vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
+  await vault.expectStatus("Added.");
+  await vault.withLostResponse(async () => {
+    await vault.clickButton("Next code for Token");
+    expect(await vault.code("Token")).toBe(hotpCode(OTHER, 0));
+  });
+  const remove = async () => {
+    await vault.edit("Token");
+    await vault.clickButton("Delete", vault.dialog);
+  };
+  const undo = async () => {
+    await vault.expectStatus("Deleted.", "Token was deleted.");
+    await expect(vault.rows).toHaveCount(0);
+    await vault.clickButton("Undo");
+    await vault.expectStatus("Restored.");
+    await expect(vault.row("Token")).toBeVisible();
+  };
+  await vault.withLostResponse(async () => {
+    await remove();
+    await vault.expectStatus("Deleted.");
+  });
+  await undo();
+
+  await vault.withLostResponse(async () => {
+    await remove();
+    await vault.expectStatus("We don’t know whether your change was saved.");
+  }, { staysAway: true });
+  await vault.choose("Refresh");
+  await undo();
+  await vault.clickButton("Next code for Token");
+  await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
+});
+
+test("leaving the page with an unsaved vault secret asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.clickButton("Create a vault");
+  const id = await vault.newId.innerText();
+  const prompts: string[] = [];
+  page.on("dialog", async (dialog) => {
+    prompts.push(dialog.type());
+    await dialog.dismiss();
+  });
+  await vault.clickButton("Deutsch");
+  await expect.poll(() => prompts).toEqual(["beforeunload"]);
+  await expect(vault.newId).toHaveText(id);
+  await vault.clickButton("I’ve saved it");
+  await vault.expectOpen();
+  await vault.press("Deutsch");
+  await expect(page.getByRole("button", { name: "Neu", exact: true })).toBeVisible();
+  expect(prompts).toHaveLength(1);
+});
+
+test("import skips invalid otpauth URIs, and valid URIs round-trip through export", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.create();
+  const lines = [
+    `otpauth://totp/A:one?secret=${KEY}&issuer=A&algorithm=SHA1&digits=6&period=30`,
+    `otpauth://totp/B:two?secret=${OTHER}&issuer=B&algorithm=SHA512&digits=7&period=45`,
+    `otpauth://hotp/C:three?secret=${OTHER}&issuer=C&algorithm=SHA1&digits=6&counter=7`,
+  ];
+  await vault.importLinks([...lines, "otpauth://totp/D?secret=1", "nonsense"].join("\n"));
+  await vault.expectStatus("Nothing was imported.", "Some entries can’t be imported.");
+  await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
+  await expect(vault.dialog.getByRole("listitem")).toHaveText([/^D That’s not a valid setup key/, /^Number 5 That’s not a valid otpauth link/]);
+  await expect(vault.rows).toHaveCount(0);
+  await vault.clickButton("Import");
+  await vault.expectStatus("Added.", "New entries: 3.");
+  await vault.choose("Import and export");
+  await page.getByLabel("Export of another app").setInputFiles({ name: "all.txt", mimeType: "text/plain", buffer: Buffer.from(["", "# mine", ...lines].join("\r\n")) });
+  await vault.expectStatus("Read.");
+  await vault.clickButton("Import");
+  await vault.expectStatus("Nothing was added.");
+  expect(await vault.exportLinks()).toEqual(lines);
+  const download = page.waitForEvent("download");
+  await vault.clickButton("Download", page.locator("[data-out]"));
+  const file = readFileSync(await (await download).path(), "utf8");
+  expect(file.trim().split("\r\n")).toEqual(lines);
+  await vault.closeDialog();
+  await expect(page.locator("#out")).toBeEmpty();
+
+  const otherBrowser = await newVisitor();
+  await otherBrowser.vault.open();
+  await otherBrowser.vault.create();
+  await otherBrowser.vault.importLinks(file);
+  await otherBrowser.vault.expectStatus("New entries: 3.");
+  expect(await otherBrowser.vault.exportLinks()).toEqual(lines);
+});
+
+test("mistyped vault secret is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  const id = await vault.create();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.expectStatus("Added.");
+  const other = await newVisitor();
+  await other.vault.open();
+  const typed = `${id.slice(0, -1)}${id.endsWith("0") ? "1" : "0"}`;
+  // A UUID as the open2fa program creates it, without a checksum.
+  const cases = { "not an id": "That’s not a vault secret.", [typed]: "This vault secret has a typing mistake.", [randomUUID()]: "Nothing is stored under this secret." };
+  for (const [text, message] of Object.entries(cases)) {
+    await other.vault.openWith(text);
+    await other.vault.expectStatus(message);
+    await expect(other.vault.idField).toHaveValue(text);
+    await expect(other.vault.idField).toHaveAttribute("aria-invalid", "true");
+    await expect(other.vault.idField).toBeFocused();
+    await expect(other.page.getByRole("button", { name: "Add entry" })).toBeHidden();
+  }
+  await other.vault.openWith(id);
+  await expect(other.vault.row("GitHub")).toBeVisible();
+});
+
+test("long list keeps its controls at the top, and deleting an entry focuses its neighbour", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.setViewportSize({ width: 390, height: 780 });
+  await vault.open();
+  await vault.create();
+  const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
+  await vault.importLinks(names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"));
+  await vault.expectStatus("New entries: 40.");
+  await page.evaluate(() => scrollTo(0, 0));
+  const bottom = async (item: Locator) => ((await item.boundingBox())?.y ?? NaN) + ((await item.boundingBox())?.height ?? NaN);
+  expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(300 + (await height(page.locator(".demo"))));
+  const buttons = await page.locator("main button:not(li *):visible").all();
+  expect(buttons).not.toHaveLength(0);
+  for (const button of buttons) expect(await bottom(button)).toBeLessThan(300);
+  await vault.edit("Service 20");
+  await vault.clickButton("Delete", vault.dialog);
+  await vault.expectStatus("Deleted.");
+  await expect(vault.row("Service 21").locator("[data-code]")).toBeFocused();
+  await vault.edit("Service 39");
+  await vault.clickButton("Delete", vault.dialog);
+  await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
+});
+
+test("invalid input shows an error and stays in the form", { tag: "@slow" }, async ({ visitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  await vault.openWith("not an id");
+  await vault.expectStatus("That’s not a vault secret.");
+  await expect(vault.idField).toHaveValue("not an id");
+  await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
+  await vault.expectStatus("Nothing is stored under this secret.");
+  await vault.clickButton("Create a vault with this secret");
+  await vault.expectOpen();
+  const form = await vault.openAddDialog();
+  await vault.add({ key: "not base 32!", issuer: "Here" });
+  await vault.expectStatus("That’s not a valid setup key.");
+  await expect(form.getByLabel("Service")).toHaveValue("Here");
+  await vault.add({ key: "otpauth://other/x?secret=AAAA" });
+  await vault.expectStatus("This type of code is not supported.");
+  await vault.add({ key: "otpauth:totp/x" });
+  await vault.expectStatus("That’s not a valid otpauth link.");
+  await form.getByLabel("Setup key").fill(KEY);
+  await form.getByText("Advanced settings").click();
+  await form.getByLabel("Seconds for each code").fill("0");
+  await vault.clickButton("Add");
+  await vault.expectStatus("A setting is not valid.");
+  await form.getByLabel("Seconds for each code").fill("60");
+  await form.getByLabel("Save it for the open2fa program").check();
+  await vault.clickButton("Add");
+  await vault.expectStatus("The open2fa program can’t use this entry.");
+  await expect(vault.rows).toHaveCount(0);
+  await form.getByLabel("Save it for the open2fa program").uncheck();
+  await vault.clickButton("Add");
+  await expect(vault.row("Here")).toBeVisible();
+});
+
+test("without scripts, the vault shows a notice and no controls", async ({ newVisitor }) => {
+  const { vault, page } = await newVisitor({ javaScriptEnabled: false });
+  await vault.open();
+  await expect(page.locator("noscript .note-title")).toHaveText("The vault needs JavaScript");
+  await expect(page.locator("main").locator("form, button, input").locator("visible=true")).toHaveCount(0);
+});
+
+/** Returns a different secret for each number. */
+function secretOf(n: number): string {
+  return base32.encode(new Uint8Array(10).fill(n + 1));
+}
+
+/** Returns 0 if the element does not exist. */
+async function height(item: Locator): Promise<number> {
+  return (await item.count()) > 0 ? ((await item.boundingBox())?.height ?? 0) : 0;
+}
+
+test("entries synchronise with the open2fa CLI in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  const id = await vault.create();
+  await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
+  await vault.expectStatus("Added.");
+  const laptop = new Open2fa(portal.origin, id);
+  const phone = new Open2fa(portal.origin, id);
+  try {
+    laptop.run("remote", "init");
+    laptop.run("add", KEY, "Shop");
+    expect(laptop.run("remote", "push")).toContain("Pushed 1 secret(s)");
+    await vault.choose("Refresh");
+    await expect(vault.rows).toHaveCount(2);
+    await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
+    const shop = new TotpApp(KEY);
+    await vault.expectCode("Shop", shop);
+
+    await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Game", old: true });
+    await vault.expectStatus("Added.");
+    phone.run("remote", "init");
+    phone.run("remote", "pull");
+    expect(phone.list()).toEqual({ Shop: KEY, Game: "MFRGGZDFMZTWQ2LK" });
+
+    await vault.edit("Shop");
+    await vault.clickButton("Convert", vault.dialog);
+    await vault.expectStatus("Converted.");
+    await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
+    await vault.expectCode("Shop", shop);
+    expect(laptop.list("remote")).toEqual({ Game: "MFRGGZDFMZTWQ2LK" });
+    expect(phone.run("remote", "delete", "MFRGGZDFMZTWQ2LK")).toContain("Deleted 1 secret(s)");
+    await vault.choose("Refresh");
+    await expect(vault.row("Game")).toHaveCount(0);
+    await expect(vault.rows).toHaveCount(2);
+
+    await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Third", old: true });
+    await vault.expectStatus("Added.");
+    await vault.choose("Import and export");
+    await vault.clickButton("Convert all");
+    await vault.expectStatus("Converted entries: 1.");
+    await expect(page.getByText("open2fa", { exact: true }).locator("visible=true")).toHaveCount(0);
+  } finally {
+    laptop.end();
+    phone.end();
+  }
+});
+
+test("sample key gives a code, whose seconds left replace the ring when motion is reduced", async ({ visitor: { vault, page } }) => {
+  await vault.open();
+  await vault.create();
+  const form = await vault.openAddDialog();
+  await vault.clickButton("Use a sample key", form);
+  await page.keyboard.press("Enter");
+  await expect(async () => expect(await vault.code("Example")).toBe(new TotpApp(OTHER).now())).toPass();
+  const ring = vault.rows.locator(".ring");
+  const seconds = vault.rows.getByText(/^\d+\ss$/);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await expect(ring).toBeVisible();
+  await expect(seconds).toBeHidden();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await expect(seconds).toBeVisible();
+  await expect(ring).toBeHidden();
+});

@@ -1,0 +1,61 @@
+// On a phone the browser is suspended while its owner reads email, and may even have been closed.
+import { expect, test } from "../../fixtures/test.ts";
+import { texts } from "../../pages/texts.ts";
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("code page keeps working after suspension, reload and tab restore", { tag: "@slow" }, async ({ visitor }) => {
+    const { emailCode, page } = visitor;
+    const code = await visitor.requestEmailCode();
+    await emailCode.code.fill(code.slice(0, 3));
+    const browser = await page.context().newCDPSession(page);
+    await browser.send("Page.setWebLifecycleState", { state: "frozen" });
+    await browser.send("Page.setWebLifecycleState", { state: "active" });
+    await expect(emailCode.code).toHaveValue(code.slice(0, 3));
+    await emailCode.reload();
+    await emailCode.expectHeading(texts.enterEmailCode);
+    await page.close();
+
+    const restored = await visitor.newTab();
+    await restored.emailCode.open();
+    await expect(restored.emailCode.heading).toHaveText(texts.enterEmailCode);
+    await expect(restored.page.getByText("ada@example.org")).toBeVisible();
+    await restored.emailCode.type(code);
+    await restored.emailCode.expectMessage(texts.accepted);
+  });
+
+  test("link in the email opens the code page", async ({ visitor }) => {
+    const { emailCode, outbox, page } = visitor;
+    await emailCode.open();
+    await emailCode.requestCode("ada@example.org");
+    await outbox.open();
+    await outbox.navigate(() => outbox.emails.getByRole("link").click());
+    await expect(page).toHaveURL(/\/email-code$/);
+    await emailCode.expectHeading(texts.enterEmailCode);
+  });
+});
+
+test.describe("in the Asia/Kolkata time zone", () => {
+  test.use({ timezoneId: "Asia/Kolkata" });
+
+  test("times are shown in the browser's time zone", async ({ visitor }) => {
+    await visitor.confirmAddress();
+    const time = visitor.emailCode.page.locator("dd time");
+    const at = new Date((await time.getAttribute("datetime")) ?? "");
+    const localTime = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Kolkata" });
+    await expect(time).toHaveText(localTime.format(at));
+    await expect(time).toHaveAttribute("title", /^\d\d:\d\d\sUTC$/);
+  });
+});
+
+test.describe("without scripts", () => {
+  test.use({ timezoneId: "Asia/Kolkata", javaScriptEnabled: false });
+
+  test("times are shown and labelled as UTC", async ({ visitor }) => {
+    await visitor.confirmAddress();
+    const time = visitor.emailCode.page.locator("dd time");
+    const at = (await time.getAttribute("datetime")) ?? "";
+    await expect(time).toHaveText(new RegExp(`^${at.slice(11, 16)}\\sUTC$`));
+  });
+});
