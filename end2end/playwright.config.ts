@@ -12,8 +12,8 @@ export default defineConfig<Options>({
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,
-  // More workers than cores, because tests idle while waiting for a frame or an email.
-  workers: "150%",
+  // A worker, its browser and its portal keep one core busy.
+  workers: "100%",
   // Long enough for a busy machine: a thousand entries of a vault are decrypted in one step.
   timeout: 120_000,
   expect: { timeout: 30_000, toPass: { timeout: 30_000 } },
@@ -21,8 +21,7 @@ export default defineConfig<Options>({
   use: {
     ...chromium,
     actionTimeout: 30_000,
-    // Every test is recorded, so the costly parts are left out. `--trace on` adds DOM snapshots and the network.
-    trace: { mode: "retain-on-failure", screenshots: false, snapshots: false, sources: false },
+    // To record a test that fails, run it again with `--trace on`.
     screenshot: "only-on-failure",
   },
   projects: [

@@ -68,7 +68,7 @@ export class Visitor {
   /** The recovery codes that were created with the account's first second factor. */
   firstCodes: string[] = [];
 
-  private readonly forms: FormClient;
+  protected readonly forms: FormClient;
 
   /** Reads emails at a mail server if there is one, else in the demo's outbox. */
   constructor(readonly page: Page, readonly monitor: Monitor, readonly mail?: MailServer) {
@@ -208,7 +208,7 @@ export class Visitor {
     await expect(async () => {
       const newest = extract(await this.forms.get("/outbox"), /<article(.*?)<\/article>/s);
       found = extract(newest.replace(/<[^>]*>/g, "\n"), pattern);
-    }).toPass();
+    }).toPass({ intervals: [20, 100] });
     return found;
   }
 }

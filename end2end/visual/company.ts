@@ -77,6 +77,11 @@ export class Employee extends Visitor {
     return this.page.locator("a.tile").filter({ hasText: application });
   }
 
+  /** Accepts an invitation over HTTP. Loads no page. */
+  async acceptInvitation(link: string) {
+    await this.forms.submit(await this.forms.get(link), "/forms/invitation");
+  }
+
   /** Reads the secret of the QR code that the page shows. */
   async scanQrCode(): Promise<TotpApp> {
     return new TotpApp(await this.addMethod.key());
@@ -179,16 +184,14 @@ export class Company {
     return new Employee(person, await context.newPage(), new Monitor(this.portal.origin), this.mail);
   }
 
-  /** Makes Ada an administrator with an approved passkey. Ends on the console's overview. */
+  /** Makes Ada an administrator with an approved passkey. */
   async appointAdministrator(): Promise<Employee> {
     const administrator = await this.join(ADMINISTRATOR);
     const { admin } = administrator;
     await administrator.addNewKey(KINDS["this device"]);
-    await administrator.saveCodes();
     this.portal.accounts("role", "grant", ADMINISTRATOR.address, "administrator");
     await admin.open();
     this.portal.accounts("approve-key", ADMINISTRATOR.address, await admin.keyFingerprint.innerText());
-    await admin.open();
     return administrator;
   }
 
@@ -210,15 +213,25 @@ export class Company {
 
   /** Invites a person, who accepts. Ends on the card for the first method. */
   async join(person: Person): Promise<Employee> {
-    const employee = await this.newBrowser(person);
-    const invitation = employee.at(await this.invite(person));
-    await invitation.open();
-    await invitation.press("Accept invitation");
+    const employee = await this.admit(person);
+    await employee.addMethod.open();
     return employee;
+  }
+
+  /** Invites a person, who accepts and adds an authenticator app. Ends on the home page. */
+  async joinWithApp(person: Person): Promise<[Employee, TotpApp]> {
+    const employee = await this.admit(person);
+    return [employee, await employee.enrolTotp()];
   }
 
   async close() {
     await Promise.all(this.contexts.map((context) => context.close()));
+  }
+
+  private async admit(person: Person): Promise<Employee> {
+    const employee = await this.newBrowser(person);
+    await employee.acceptInvitation(await this.invite(person));
+    return employee;
   }
 
   private async invitationLink(address: string): Promise<string> {

@@ -43,13 +43,10 @@ export class AdminConsole extends Admin {
     company.addApplications();
     company.mail.reject(REJECTED_ADDRESS);
     this.inviteMany();
-    const bruno = await company.join(BRUNO);
-    const brunosApp = await bruno.addApp();
-    await bruno.saveCodes();
+    const [bruno, brunosApp] = await company.joinWithApp(BRUNO);
     await bruno.use("Wiki", "Expenses");
     const carmen = await company.join(CARMEN);
     await carmen.addICloudPasskey();
-    await carmen.saveCodes();
     await carmen.use("Wiki", "Payroll");
     const zoe = await company.join(ZOE);
     return { bruno, brunosApp, carmen, zoe };

@@ -1,5 +1,6 @@
 // Scenarios for the forward auth pages.
 import { type Browser, type BrowserContext, type Route, expect } from "@playwright/test";
+import { FormClient } from "../fixtures/form-client.ts";
 import type { Postern } from "../fixtures/postern.ts";
 import { Monitor } from "../fixtures/monitor.ts";
 import { Visitor } from "../pages/visitor.ts";
@@ -42,10 +43,14 @@ export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoi
   await account.open();
   await account.show("Security");
   await checkpoint("security-app-password");
-  for (let count = 1; count <= 20; count++) {
-    await appPassword.open();
-    await appPassword.create(`Program ${count}`, "calendar.postern.localhost");
+  const forms = new FormClient(visitor.page, visitor.monitor.origin);
+  for (let count = 2; count <= 20; count++) {
+    const fields = { name: `Program ${count}`, host: "calendar.postern.localhost" };
+    await forms.submit(await forms.get(appPassword.path), "/forms/account/app-password", fields);
   }
+  await appPassword.open();
+  await appPassword.create("Program 21", "calendar.postern.localhost");
+  await expect(visitor.page.locator(".note.refused")).toBeVisible();
   await checkpoint("app-password-too-many");
 }
 

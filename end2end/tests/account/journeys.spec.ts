@@ -74,14 +74,6 @@ async function acceptInvitation(company: Company, zoe: Employee, addMethod: (jou
   return record({ ...journey.figures, emails: await countEmails(company, zoe) });
 }
 
-/** Returns Bruno, who has an authenticator app and recovery codes, on his home page. */
-async function joinWithApp(company: Company) {
-  const bruno = await company.join(BRUNO);
-  const app = await bruno.addApp();
-  await bruno.saveCodes();
-  return { bruno, app };
-}
-
 test.use(COMPANY);
 
 test("invitation leads to the first application in 5 clicks with a passkey, and nothing is typed", async ({ company }) => {
@@ -140,7 +132,7 @@ test("security page with three methods and three devices is at most 1,300 px hig
 
 test("passkey that an application behind the proxy needs is added on the way to it", async ({ company }) => {
   company.addApplications("Payroll");
-  const { bruno } = await joinWithApp(company);
+  const [bruno] = await company.joinWithApp(BRUNO);
   await SecurityKey.plugIn(bruno.page, KINDS["this device"]);
   await expect(bruno.tile("Payroll")).toContainText("Needs a passkey");
 
@@ -160,7 +152,7 @@ test.describe(() => {
     client.register("Notes");
     portal.apps("update", "Notes", "--level", "3");
     await client.startExample();
-    const { bruno } = await joinWithApp(company);
+    const [bruno] = await company.joinWithApp(BRUNO);
     await SecurityKey.plugIn(bruno.page, KINDS["this device"]);
 
     const journey = new Journey(bruno.page);
@@ -174,7 +166,7 @@ test.describe(() => {
 
 test("stricter level with a start date is asked for once a day, and can be skipped", { tag: "@slow" }, async ({ company, portal }) => {
   company.addApplications("Wiki");
-  const { bruno, app } = await joinWithApp(company);
+  const [bruno, app] = await company.joinWithApp(BRUNO);
   const { page, signIn } = bruno;
   const prompt = page.getByText(/^From .*, Wiki needs a passkey/);
   const signInLater = async (seconds: number, total: number) => {
@@ -205,7 +197,7 @@ test("stricter level with a start date is asked for once a day, and can be skipp
 
 test("lost phone is replaced with a recovery code, and is signed out", async ({ company }) => {
   company.addApplications("Wiki");
-  const { bruno, app: lostApp } = await joinWithApp(company);
+  const [bruno, lostApp] = await company.joinWithApp(BRUNO);
   const lostPhone = await company.newBrowser(BRUNO, PHONE);
   await lostPhone.signInWithApp(lostApp);
   await lostPhone.use("Wiki");

@@ -79,9 +79,7 @@ export const applicationsScenarios: Record<string, ConsoleScenario> = {
   async "applications with a RADIUS lockout"(admin, checkpoint) {
     const { company } = admin;
     const client = await RadiusClient.register(company.portal, "Bastion");
-    const bruno = await company.join(BRUNO);
-    const app = await bruno.addApp();
-    await bruno.saveCodes();
+    const [bruno, app] = await company.joinWithApp(BRUNO);
     await client.logIn("nobody", app.now());
     await lockOut(client, "bruno", app, company.portal.clock);
     await admin.go("/applications");

@@ -97,9 +97,7 @@ export const directoryScenarios: Record<string, ConsoleScenario> = {
   },
 
   async "directory: people"(admin, checkpoint) {
-    const bruno = await admin.company.join(BRUNO);
-    await bruno.addApp();
-    await bruno.saveCodes();
+    const [bruno] = await admin.company.joinWithApp(BRUNO);
     await withDirectory(admin, async (slapd) => {
       await confirm(admin);
       slapd.setMail("bruno", PROPOSED);

@@ -27,9 +27,7 @@ async function signIn(admin: AdminConsole, client_id: string, client_secret: str
 }
 
 test("protect an application behind the proxy", async ({ adminConsole: admin }) => {
-  const bruno = await admin.company.join(BRUNO);
-  await bruno.addApp();
-  await bruno.saveCodes();
+  const [bruno] = await admin.company.joinWithApp(BRUNO);
 
   await admin.task(async () => {
     await admin.click(admin.section("Applications"));

@@ -6,9 +6,7 @@ import { test } from "../../../visual/console.ts";
 test.use(COMPANY);
 
 test("help with a lost phone", async ({ adminConsole: admin, company }) => {
-  const bruno = await company.join(BRUNO);
-  await bruno.addApp();
-  await bruno.saveCodes();
+  const [bruno] = await company.joinWithApp(BRUNO);
   await admin.task(async () => {
     await admin.click(admin.section("People"));
     await admin.click(admin.link(BRUNO.name));
@@ -33,9 +31,7 @@ test("help with a lost phone", async ({ adminConsole: admin, company }) => {
 
 test("disable a leaver", async ({ adminConsole: admin, company }) => {
   company.addApplications("Wiki", "Payroll");
-  const bruno = await company.join(BRUNO);
-  await bruno.addApp();
-  await bruno.saveCodes();
+  const [bruno] = await company.joinWithApp(BRUNO);
   await bruno.use("Wiki");
   await admin.task(async () => {
     await admin.click(admin.section("People"));
