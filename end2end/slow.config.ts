@@ -8,7 +8,7 @@ export default defineConfig<Options>({
   ...base,
   timeout: 300_000,
   projects: [
-    { name: "slow", grep: /@slow/ },
-    { name: "console without scripts", testDir: "tests/console/tasks", use: { javaScriptEnabled: false } },
+    { name: "embedded", use: { store: "embedded" }, grep: /@slow/ },
+    { name: "redis", use: { store: "redis" }, grep: /(?=.*@slow)(?=.*@redis)/ },
   ],
 });

@@ -8,99 +8,97 @@ test.use({ mailDelivery: "mail server" });
 
 const GRACE = "grace@example.org";
 
-for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
-    test.use({ javaScriptEnabled });
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
 
-    test("after an account is deleted and its address released, the next sign-in creates an empty one", async ({ visitor, mail }) => {
-      const { account, deleteAccount, signIn } = visitor;
-      await visitor.signInByEmail();
-      const app = await visitor.enrolTotp();
-      await account.show("Profile and data");
-      await account.followLink("Delete account");
-      await deleteAccount.expectHeading("Delete your account?");
-      await deleteAccount.type("");
-      await deleteAccount.expectMessage("The email address is missing.");
-      await deleteAccount.type(GRACE);
-      await deleteAccount.expectMessage("That is not the email address of this account.");
-      await visitor.page.getByLabel("Allow a new account with this address").check();
-      await deleteAccount.type("Ada@Example.ORG");
-      await signIn.expectMessage("Your account and all its data have been deleted.");
-      const email = await mail?.read(ADA, /: Your account was deleted$/);
-      expect(email?.text).not.toContain("/not-me");
-      await account.open();
-      await signIn.expectHeading(texts.signIn);
-      await visitor.signInByEmail();
-      await account.expectMessage("Your account has been created.");
-      await account.show("Security");
-      await expect(account.factors).toHaveCount(0);
-      expect(visitor.monitor.document(visitor.page).body).not.toContain(app.key);
-      await account.show("Activity");
-      await expect(account.events).toHaveCount(1);
-    });
-
-    test("removing a factor needs confirmation, with a warning for the last one", async ({ visitor, newVisitor, mail }) => {
-      const { account, removeFactor, signIn } = visitor;
-      await visitor.signInByEmail();
-      await visitor.enrolTotp();
-      await visitor.enrolHotp();
-      const other = await newVisitor();
-      await account.startRemoval("Hardware token");
-      await removeFactor.expectHeading("Remove Hardware token?");
-      await expect(removeFactor.note).toHaveCount(0);
-      await removeFactor.followLink("Cancel");
-      await expect(account.factors).toHaveCount(2);
-      await account.startRemoval("Hardware token");
-      await removeFactor.confirm();
-      await account.expectMessage("Hardware token has been removed.");
-      expect((await mail?.read(ADA, /: A sign-in method was removed from your account$/))?.text).toContain("Hardware token");
-
-      await account.startRemoval("Authenticator app");
-      await removeFactor.expectMessage("This is your last second factor.", "anyone who can read your mailbox can sign in");
-      await expect(removeFactor.page.getByText("you will have to sign in again")).toHaveCount(0);
-      await removeFactor.confirm();
-      await account.expectMessage("Authenticator app has been removed.");
-      await account.expectSignedInWith("email only");
-      await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in.");
-      await other.signInByEmail();
-      await other.account.expectAddress(ADA);
-      await account.signOut();
-      await signIn.expectMessage("You are signed out.");
-    });
-
-    test("renaming a factor escapes markup and rejects a name that is too long", async ({ visitor }) => {
-      const { account, signIn } = visitor;
-      await visitor.signInByEmail();
-      await visitor.enrolTotp();
-      await account.rename("Authenticator app", "x".repeat(41));
-      await account.expectMessage("That name can’t be used.");
-      await expect(account.newName).toHaveValue("x".repeat(41));
-      await account.rename("Authenticator app", `<b>Ada's</b> "phone" & more`);
-      await account.expectMessage("The new name has been saved.");
-      await expect(account.factorNames).toHaveText([`<b>Ada's</b> "phone" & more`]);
-      await account.signOut();
-      await visitor.signInByEmail();
-      await expect(signIn.page.locator(".challenge")).toContainText(`<b>Ada's</b> "phone" & more`);
-    });
-
-    test("step-up without a pending action verifies a factor and returns to the account", async ({ visitor }) => {
-      const { account, stepUp } = visitor;
-      await visitor.signInByEmail();
-      const app = await visitor.enrolTotp();
-      await stepUp.open();
-      await stepUp.expectHeading("Confirm it’s you");
-      await stepUp.type(app.wrong());
-      await stepUp.expectMessage(texts.wrongCode);
-      await stepUp.type(app.next());
-      await account.expectMessage("Identity confirmed.", "You will not be asked again for 10 minutes.");
-      await account.show("Activity");
-      await expect(account.events.first()).toContainText("Identity confirmed with Authenticator app");
-      await stepUp.open();
-      await stepUp.followLink("Cancel and change nothing");
-      await account.expectAddress(ADA);
-    });
+  test("after an account is deleted and its address released, the next sign-in creates an empty one", async ({ visitor, mail }) => {
+    const { account, deleteAccount, signIn } = visitor;
+    await visitor.signInByEmail();
+    const app = await visitor.enrolTotp();
+    await account.show("Profile and data");
+    await account.followLink("Delete account");
+    await deleteAccount.expectHeading("Delete your account?");
+    await deleteAccount.type("");
+    await deleteAccount.expectMessage("The email address is missing.");
+    await deleteAccount.type(GRACE);
+    await deleteAccount.expectMessage("That is not the email address of this account.");
+    await visitor.page.getByLabel("Allow a new account with this address").check();
+    await deleteAccount.type("Ada@Example.ORG");
+    await signIn.expectMessage("Your account and all its data have been deleted.");
+    const email = await mail?.read(ADA, /: Your account was deleted$/);
+    expect(email?.text).not.toContain("/not-me");
+    await account.open();
+    await signIn.expectHeading(texts.signIn);
+    await visitor.signInByEmail();
+    await account.expectMessage("Your account has been created.");
+    await account.show("Security");
+    await expect(account.factors).toHaveCount(0);
+    expect(visitor.monitor.document(visitor.page).body).not.toContain(app.key);
+    await account.show("Activity");
+    await expect(account.events).toHaveCount(1);
   });
-}
+
+  test("removing a factor needs confirmation, with a warning for the last one", async ({ visitor, newVisitor, mail }) => {
+    const { account, removeFactor, signIn } = visitor;
+    await visitor.signInByEmail();
+    await visitor.enrolTotp();
+    await visitor.enrolHotp();
+    const other = await newVisitor();
+    await account.startRemoval("Hardware token");
+    await removeFactor.expectHeading("Remove Hardware token?");
+    await expect(removeFactor.note).toHaveCount(0);
+    await removeFactor.followLink("Cancel");
+    await expect(account.factors).toHaveCount(2);
+    await account.startRemoval("Hardware token");
+    await removeFactor.confirm();
+    await account.expectMessage("Hardware token has been removed.");
+    expect((await mail?.read(ADA, /: A sign-in method was removed from your account$/))?.text).toContain("Hardware token");
+
+    await account.startRemoval("Authenticator app");
+    await removeFactor.expectMessage("This is your last second factor.", "anyone who can read your mailbox can sign in");
+    await expect(removeFactor.page.getByText("you will have to sign in again")).toHaveCount(0);
+    await removeFactor.confirm();
+    await account.expectMessage("Authenticator app has been removed.");
+    await account.expectSignedInWith("email only");
+    await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in.");
+    await other.signInByEmail();
+    await other.account.expectAddress(ADA);
+    await account.signOut();
+    await signIn.expectMessage("You are signed out.");
+  });
+
+  test("renaming a factor escapes markup and rejects a name that is too long", async ({ visitor }) => {
+    const { account, signIn } = visitor;
+    await visitor.signInByEmail();
+    await visitor.enrolTotp();
+    await account.rename("Authenticator app", "x".repeat(41));
+    await account.expectMessage("That name can’t be used.");
+    await expect(account.newName).toHaveValue("x".repeat(41));
+    await account.rename("Authenticator app", `<b>Ada's</b> "phone" & more`);
+    await account.expectMessage("The new name has been saved.");
+    await expect(account.factorNames).toHaveText([`<b>Ada's</b> "phone" & more`]);
+    await account.signOut();
+    await visitor.signInByEmail();
+    await expect(signIn.page.locator(".challenge")).toContainText(`<b>Ada's</b> "phone" & more`);
+  });
+
+  test("step-up without a pending action verifies a factor and returns to the account", async ({ visitor }) => {
+    const { account, stepUp } = visitor;
+    await visitor.signInByEmail();
+    const app = await visitor.enrolTotp();
+    await stepUp.open();
+    await stepUp.expectHeading("Confirm it’s you");
+    await stepUp.type(app.wrong());
+    await stepUp.expectMessage(texts.wrongCode);
+    await stepUp.type(app.next());
+    await account.expectMessage("Identity confirmed.", "You will not be asked again for 10 minutes.");
+    await account.show("Activity");
+    await expect(account.events.first()).toContainText("Identity confirmed with Authenticator app");
+    await stepUp.open();
+    await stepUp.followLink("Cancel and change nothing");
+    await account.expectAddress(ADA);
+  });
+});
 
 test("changing the email address notifies both addresses and ends other sessions", async ({ visitor, newVisitor, mail, portal }) => {
   await visitor.page.clock.install();

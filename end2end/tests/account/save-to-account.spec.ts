@@ -7,7 +7,7 @@ import { texts } from "../../pages/texts.ts";
 
 test.use({ mailDelivery: "mail server" });
 
-test("saving a session creates an account that accepts its TOTP factor", { tag: "@redis" }, async ({ visitor, mail }) => {
+test("saving a session creates an account that accepts its TOTP factor", async ({ visitor, mail }) => {
   const { overview, saveToAccount, account, signIn, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page);
   await visitor.confirmAddress();

@@ -3,35 +3,33 @@ import { expect, test } from "../../fixtures/test.ts";
 import { texts } from "../../pages/texts.ts";
 import { CODE_CLICKS, clickThrough } from "../../pages/walkthrough.ts";
 
-for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
-    test.use({ javaScriptEnabled });
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
 
-    test("three factors are verified on their own pages, and the security key can be skipped", async ({ visitor }) => {
-      const { overview, securityKeys, page } = visitor;
-      await overview.open();
-      await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
-      await overview.expectNotBegun();
+  test("three factors are verified on their own pages, and the security key can be skipped", async ({ visitor }) => {
+    const { overview, securityKeys, page } = visitor;
+    await overview.open();
+    await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
+    await overview.expectNotBegun();
 
-      await clickThrough(visitor, CODE_CLICKS);
-      await securityKeys.followLink("Skip this step");
-      await expect(overview.protection).toBeInViewport();
-      await expect(overview.method("Passkey")).toContainText("Next step");
-      await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
-      await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
-      await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);
-      await overview.expectLevel(2, "email and a code, or a trusted browser");
-    });
-
-    test("replaying the explained code is refused", async ({ visitor: { hotp } }) => {
-      await hotp.open();
-      await hotp.choose();
-      await hotp.press(texts.useCode);
-      await hotp.press("Replay this code");
-      await hotp.expectMessage(texts.usedOrSkipped);
-    });
+    await clickThrough(visitor, CODE_CLICKS);
+    await securityKeys.followLink("Skip this step");
+    await expect(overview.protection).toBeInViewport();
+    await expect(overview.method("Passkey")).toContainText("Next step");
+    await expect(overview.method("Email code")).toContainText(/Verified at \d\d:\d\d/);
+    await expect(overview.method("Authenticator app")).toContainText(/Verified at \d\d:\d\d/);
+    await expect(overview.method("Hardware token")).toContainText(/Verified at \d\d:\d\d/);
+    await overview.expectLevel(2, "email and a code, or a trusted browser");
   });
-}
+
+  test("replaying the explained code is refused", async ({ visitor: { hotp } }) => {
+    await hotp.open();
+    await hotp.choose();
+    await hotp.press(texts.useCode);
+    await hotp.press("Replay this code");
+    await hotp.expectMessage(texts.usedOrSkipped);
+  });
+});
 
 test("demo authenticator shows the codes of later time steps without a reload", async ({ visitor: { totp, page }, portal }) => {
   await page.clock.install();

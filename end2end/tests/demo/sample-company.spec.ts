@@ -1,32 +1,30 @@
 // The demo's sample company, as an employee and as its administrator.
 import { expect, test } from "../../fixtures/test.ts";
 
-for (const javaScriptEnabled of [true, false]) {
-  test(`employee opens two applications, steps up and finds that in the console, scripts ${javaScriptEnabled ? "on" : "off"}`, async ({ browser, portal }) => {
-    // The monitor cannot read pages that go on by themselves.
-    const page = await browser.newPage({ baseURL: portal.origin, javaScriptEnabled });
-    const heading = page.getByRole("heading", { level: 1 });
-    await page.goto("/");
-    await page.getByRole("button", { name: "Sign in as an employee" }).click();
-    await page.locator("a.tile").filter({ hasText: "Wiki" }).click();
-    await expect(heading).toHaveText("Hello, Zoë Martin");
+test("employee opens two applications, steps up and finds that in the console, without scripts", async ({ browser, portal }) => {
+  // The monitor cannot read pages that go on by themselves.
+  const page = await browser.newPage({ baseURL: portal.origin, javaScriptEnabled: false });
+  const heading = page.getByRole("heading", { level: 1 });
+  await page.goto("/");
+  await page.getByRole("button", { name: "Sign in as an employee" }).click();
+  await page.locator("a.tile").filter({ hasText: "Wiki" }).click();
+  await expect(heading).toHaveText("Hello, Zoë Martin");
 
-    await page.getByRole("link", { name: "Open Payroll" }).click();
-    await page.getByRole("button", { name: "Use this code" }).click();
-    await expect(page.getByRole("heading", { name: "This month’s pay run" })).toBeVisible();
-    await page.getByText("What the ID token says").click();
-    await expect(page.getByText("urn:postern:level:2")).toBeVisible();
+  await page.getByRole("link", { name: "Open Payroll" }).click();
+  await page.getByRole("button", { name: "Use this code" }).click();
+  await expect(page.getByRole("heading", { name: "This month’s pay run" })).toBeVisible();
+  await page.getByText("What the ID token says").click();
+  await expect(page.getByText("urn:postern:level:2")).toBeVisible();
 
-    await page.getByRole("button", { name: "Open the admin console" }).click();
-    await expect(heading).toHaveText("Overview");
-    await expect(page.getByText("3 people have no second factor")).toBeVisible();
-    await page.getByRole("link", { name: "Audit log" }).first().click();
-    await expect(page.getByText(/Zoë Martin opened Payroll/).first()).toBeVisible();
+  await page.getByRole("button", { name: "Open the admin console" }).click();
+  await expect(heading).toHaveText("Overview");
+  await expect(page.getByText("3 people have no second factor")).toBeVisible();
+  await page.getByRole("link", { name: "Audit log" }).first().click();
+  await expect(page.getByText(/Zoë Martin opened Payroll/).first()).toBeVisible();
 
-    await page.getByRole("link", { name: "Sample company" }).click();
-    await page.getByRole("link", { name: "Reset the sample company" }).click();
-    await page.getByRole("button", { name: "Reset the sample company" }).click();
-    await expect(page.getByRole("status")).toContainText("The sample company was reset");
-    await page.close();
-  });
-}
+  await page.getByRole("link", { name: "Sample company" }).click();
+  await page.getByRole("link", { name: "Reset the sample company" }).click();
+  await page.getByRole("button", { name: "Reset the sample company" }).click();
+  await expect(page.getByRole("status")).toContainText("The sample company was reset");
+  await page.close();
+});

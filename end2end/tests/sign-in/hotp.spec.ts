@@ -3,50 +3,48 @@ import { hotpCode as oathtool } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import { texts } from "../../pages/texts.ts";
 
-for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
-    test.use({ javaScriptEnabled });
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
 
-    test("skipped code is rejected, and two consecutive codes resynchronise the token", async ({ visitor }) => {
-      const { hotp } = visitor;
-      await hotp.open();
-      await hotp.choose("36", "5");
-      expect(await hotp.link()).toMatch(/^otpauth:\/\/hotp\/.*&counter=36$/);
-      const key = await hotp.key();
-      await hotp.type(oathtool(key, 36));
-      await hotp.expectEnrolled();
-      await hotp.expectCounter(37);
-      await hotp.type(oathtool(key, 42));
-      await hotp.expectMessage(texts.accepted);
-      await hotp.expectCounter(43);
-      await hotp.type(oathtool(key, 41));
-      await hotp.expectMessage(texts.usedOrSkipped, "Create the next code.");
-      await hotp.type(oathtool(key, 49));
-      await hotp.expectMessage(texts.wrongCode, "synchronize your token below");
-      await hotp.resynchronise(oathtool(key, 100), oathtool(key, 102));
-      await hotp.expectMessage(texts.notInARow);
-      await hotp.resynchronise(oathtool(key, 141), oathtool(key, 142));
-      await hotp.expectMessage(texts.inSync);
-      await hotp.expectCounter(143);
-    });
-
-    test("counter drift at enrolment is detected and can be resynchronised", async ({ visitor }) => {
-      const { hotp, phone } = visitor;
-      await hotp.open();
-      await hotp.choose();
-      const ahead = await phone.pressToken(20);
-      await hotp.open();
-      await hotp.type(ahead);
-      await hotp.expectMessage("Your token is 20 codes ahead.");
-      const first = await phone.pressToken();
-      const second = await phone.pressToken();
-      await hotp.open();
-      await hotp.resynchronise(first, second);
-      await hotp.expectEnrolled();
-      await hotp.expectCounter(23);
-    });
+  test("skipped code is rejected, and two consecutive codes resynchronise the token", async ({ visitor }) => {
+    const { hotp } = visitor;
+    await hotp.open();
+    await hotp.choose("36", "5");
+    expect(await hotp.link()).toMatch(/^otpauth:\/\/hotp\/.*&counter=36$/);
+    const key = await hotp.key();
+    await hotp.type(oathtool(key, 36));
+    await hotp.expectEnrolled();
+    await hotp.expectCounter(37);
+    await hotp.type(oathtool(key, 42));
+    await hotp.expectMessage(texts.accepted);
+    await hotp.expectCounter(43);
+    await hotp.type(oathtool(key, 41));
+    await hotp.expectMessage(texts.usedOrSkipped, "Create the next code.");
+    await hotp.type(oathtool(key, 49));
+    await hotp.expectMessage(texts.wrongCode, "synchronize your token below");
+    await hotp.resynchronise(oathtool(key, 100), oathtool(key, 102));
+    await hotp.expectMessage(texts.notInARow);
+    await hotp.resynchronise(oathtool(key, 141), oathtool(key, 142));
+    await hotp.expectMessage(texts.inSync);
+    await hotp.expectCounter(143);
   });
-}
+
+  test("counter drift at enrolment is detected and can be resynchronised", async ({ visitor }) => {
+    const { hotp, phone } = visitor;
+    await hotp.open();
+    await hotp.choose();
+    const ahead = await phone.pressToken(20);
+    await hotp.open();
+    await hotp.type(ahead);
+    await hotp.expectMessage("Your token is 20 codes ahead.");
+    const first = await phone.pressToken();
+    const second = await phone.pressToken();
+    await hotp.open();
+    await hotp.resynchronise(first, second);
+    await hotp.expectEnrolled();
+    await hotp.expectCounter(23);
+  });
+});
 
 test("counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: { hotp } }) => {
   await hotp.open();

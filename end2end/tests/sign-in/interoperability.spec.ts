@@ -30,40 +30,37 @@ test.describe("mail server", () => {
   });
 });
 
-const ALGORITHMS = ["SHA1", "SHA256", "SHA512"] as const;
+/** Every algorithm, and every pair of digits and period. The tests of the use case have all combinations. */
+const SETTINGS: TotpSettings[] = [
+  { algorithm: "SHA1", digits: 6, period: 30 },
+  { algorithm: "SHA1", digits: 8, period: 30 },
+  { algorithm: "SHA256", digits: 6, period: 60 },
+  { algorithm: "SHA512", digits: 8, period: 60 },
+];
 
-for (const algorithm of ALGORITHMS) {
-  test(`with ${algorithm}, QR code, key and link agree and oathtool's codes are accepted for all digits and periods`, { tag: algorithm === "SHA256" ? [] : "@slow" }, async ({ visitor, portal }) => {
-    const { totp, page } = { totp: visitor.totp, page: visitor.page };
-    await totp.open();
-    for (const setting of settings(algorithm)) {
-      await totp.choose(setting);
-      const scanned = scan(await page.screenshot({ fullPage: true }));
-      const key = await totp.key();
-      expect(await totp.link()).toBe(scanned);
-      expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor%20%28[0-9A-F]{4}%29\?secret=[A-Z2-7]+&issuer=Postern&/);
-      expect(key).toMatch(/^([A-Z2-7]{4} )*[A-Z2-7]{1,4}$/);
-      const app = TotpApp.fromUri(scanned);
-      expect(app.setting).toEqual(setting);
-      expect(key.replaceAll(" ", "")).toBe(app.key);
-      expect(app.key).toHaveLength({ SHA1: 32, SHA256: 52, SHA512: 103 }[algorithm]);
-      await expect(page.getByText(`${algorithm}, ${setting.digits} digits, every ${setting.period} seconds`)).toBeVisible();
+test("QR code, key and link agree, and oathtool's codes are accepted", { tag: "@slow" }, async ({ visitor: { totp, page }, portal }) => {
+  await totp.open();
+  for (const setting of SETTINGS) {
+    await totp.choose(setting);
+    const scanned = scan(await page.screenshot({ fullPage: true }));
+    const key = await totp.key();
+    expect(await totp.link()).toBe(scanned);
+    expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor%20%28[0-9A-F]{4}%29\?secret=[A-Z2-7]+&issuer=Postern&/);
+    expect(key).toMatch(/^([A-Z2-7]{4} )*[A-Z2-7]{1,4}$/);
+    const app = TotpApp.fromUri(scanned);
+    expect(app.setting).toEqual(setting);
+    expect(key.replaceAll(" ", "")).toBe(app.key);
+    expect(app.key).toHaveLength({ SHA1: 32, SHA256: 52, SHA512: 103 }[setting.algorithm]);
+    await expect(page.getByText(`${setting.algorithm}, ${setting.digits} digits, every ${setting.period} seconds`)).toBeVisible();
 
-      await totp.type(app.now());
-      await totp.expectEnrolled();
-      await totp.type(new TotpApp(key, setting).next());
-      await totp.expectMessage(texts.accepted);
-      await totp.remove();
-      expect(portal.log).not.toContain(app.key);
-    }
-  });
-}
-
-function settings(algorithm: TotpSettings["algorithm"]): TotpSettings[] {
-  const all: TotpSettings[] = [];
-  for (const digits of [6, 8] as const) for (const period of [30, 60]) all.push({ algorithm, digits, period });
-  return all;
-}
+    await totp.type(app.now());
+    await totp.expectEnrolled();
+    await totp.type(new TotpApp(key, setting).next());
+    await totp.expectMessage(texts.accepted);
+    await totp.remove();
+    expect(portal.log).not.toContain(app.key);
+  }
+});
 
 test("QR code scans in the dark theme on a phone and contains the confirmed address", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.page.emulateMedia({ colorScheme: "dark" });

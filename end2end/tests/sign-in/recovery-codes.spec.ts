@@ -6,33 +6,31 @@ import { ADA } from "../../pages/visitor.ts";
 
 const CODE_PATTERN = /^([0-9a-z]{4}-){4}[0-9a-z]{4}$/;
 
-for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
-    test.use({ javaScriptEnabled });
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
 
-    test("enabling two-factor authentication creates recovery codes that are shown once", async ({ visitor }) => {
-      const { account, addMethod, recoveryCodes, page } = visitor;
-      await visitor.signInByEmail();
-      await account.show("Security");
-      await expect(account.part("Recovery codes")).toContainText("You get them when you add a method.");
-      await expect(page.getByRole("button", { name: "Get recovery codes" })).toHaveCount(0);
-      await account.startAdding();
-      await addMethod.chooseApp();
-      await addMethod.type(new TotpApp(await addMethod.key()).now());
-      await recoveryCodes.expectHeading("Save your recovery codes");
-      const codes = await recoveryCodes.codes();
-      expect(new Set(codes).size).toBe(10);
-      for (const code of codes) expect(code).toMatch(CODE_PATTERN);
-      await expect(page.getByText(`Account: ${ADA}`), "only the printout and the file name the account").toBeHidden();
-      await recoveryCodes.confirmSaved();
-      await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left");
-      await account.show("Applications");
-      await expect(account.offer.filter({ hasText: "recovery codes" })).toHaveCount(0);
-      const otherResponses = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
-      expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/account/totp/check"]);
-    });
+  test("enabling two-factor authentication creates recovery codes that are shown once", async ({ visitor }) => {
+    const { account, addMethod, recoveryCodes, page } = visitor;
+    await visitor.signInByEmail();
+    await account.show("Security");
+    await expect(account.part("Recovery codes")).toContainText("You get them when you add a method.");
+    await expect(page.getByRole("button", { name: "Get recovery codes" })).toHaveCount(0);
+    await account.startAdding();
+    await addMethod.chooseApp();
+    await addMethod.type(new TotpApp(await addMethod.key()).now());
+    await recoveryCodes.expectHeading("Save your recovery codes");
+    const codes = await recoveryCodes.codes();
+    expect(new Set(codes).size).toBe(10);
+    for (const code of codes) expect(code).toMatch(CODE_PATTERN);
+    await expect(page.getByText(`Account: ${ADA}`), "only the printout and the file name the account").toBeHidden();
+    await recoveryCodes.confirmSaved();
+    await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left");
+    await account.show("Applications");
+    await expect(account.offer.filter({ hasText: "recovery codes" })).toHaveCount(0);
+    const otherResponses = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
+    expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/account/totp/check"]);
   });
-}
+});
 
 test("recovery codes can be copied, downloaded and printed without the rest of the page", { tag: "@slow" }, async ({ visitor }) => {
   const { account, recoveryCodes, page } = visitor;

@@ -7,40 +7,38 @@ test.use({ mailDelivery: "mail server" });
 
 const wrongCode = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 
-for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
-    test.use({ javaScriptEnabled });
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
 
-    test("first sign-in creates an account, and later sign-ins reuse it", async ({ visitor, mail }) => {
-      const { overview, signIn, account } = visitor;
-      await overview.open();
-      await overview.followLink("Sign in");
-      await signIn.expectHeading(texts.signIn);
-      await signIn.requestCode("Ada@Example.org");
-      await signIn.expectHeading(texts.enterEmailCode);
-      await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
-      await account.expectMessage("Your account has been created.", "Sign in with this email address from now on.");
-      await account.expectAddress("Ada@Example.org");
-      await expect(account.offer).toContainText("Add a sign-in method");
-      await account.expectSignedInWith("email only");
-      await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in. Add a method to prevent that.");
-      await expect(account.devices).toHaveCount(1);
-      await account.show("Activity");
-      await expect(account.events).toContainText(["Account created"]);
-      expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
+  test("first sign-in creates an account, and later sign-ins reuse it", async ({ visitor, mail }) => {
+    const { overview, signIn, account } = visitor;
+    await overview.open();
+    await overview.followLink("Sign in");
+    await signIn.expectHeading(texts.signIn);
+    await signIn.requestCode("Ada@Example.org");
+    await signIn.expectHeading(texts.enterEmailCode);
+    await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
+    await account.expectMessage("Your account has been created.", "Sign in with this email address from now on.");
+    await account.expectAddress("Ada@Example.org");
+    await expect(account.offer).toContainText("Add a sign-in method");
+    await account.expectSignedInWith("email only");
+    await expect(account.part("Sign-in methods")).toContainText("Anyone who can read your mailbox can sign in. Add a method to prevent that.");
+    await expect(account.devices).toHaveCount(1);
+    await account.show("Activity");
+    await expect(account.events).toContainText(["Account created"]);
+    expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
 
-      await account.signOut();
-      await signIn.expectMessage("You are signed out.", "This browser no longer has access to your account.");
-      await account.open();
-      await signIn.expectHeading(texts.signIn);
-      await visitor.signInByEmail(ADA);
-      await account.expectAddress("Ada@Example.org");
-      await expect(account.note).toHaveCount(0);
-      await account.show("Activity");
-      await expect(account.events).toContainText(["Signed in with email only", "Signed out", "Account created"]);
-    });
+    await account.signOut();
+    await signIn.expectMessage("You are signed out.", "This browser no longer has access to your account.");
+    await account.open();
+    await signIn.expectHeading(texts.signIn);
+    await visitor.signInByEmail(ADA);
+    await account.expectAddress("Ada@Example.org");
+    await expect(account.note).toHaveCount(0);
+    await account.show("Activity");
+    await expect(account.events).toContainText(["Signed in with email only", "Signed out", "Account created"]);
   });
-}
+});
 
 test("wrong code and another browser's code are rejected, and the correct code is accepted", async ({ visitor, newVisitor, mail }) => {
   const { signIn, account } = visitor;

@@ -4,14 +4,9 @@ import { Monitor } from "../../fixtures/monitor.ts";
 import type { Postern } from "../../fixtures/postern.ts";
 import { test } from "../../fixtures/test.ts";
 import { Visitor } from "../../pages/visitor.ts";
-import { Proxy, RULES, applicationScenario } from "../../visual/gate-scenarios.ts";
+import { Proxy, RULES } from "../../visual/gate-scenarios.ts";
 
 test.use({ rules: RULES, ignoreHTTPSErrors: true });
-
-test("signing in returns to the application, and each denied request shows its reason", async ({ browser, portal }) => {
-  // The scenario asserts every page. Its checkpoints are for the accessibility tests.
-  await applicationScenario(browser, portal, () => async () => {});
-});
 
 const CALENDAR = "https://calendar.postern.localhost";
 

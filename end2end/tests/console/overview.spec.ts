@@ -1,9 +1,9 @@
 // The console's overview.
 import { expect } from "@playwright/test";
-import { COMPANY, ZOE } from "../../../visual/company.ts";
-import { REJECTED_ADDRESS, test } from "../../../visual/console.ts";
+import { COMPANY, ZOE } from "../../visual/company.ts";
+import { REJECTED_ADDRESS, test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("figures, problems and the chart lead to their details without JavaScript", async ({ adminConsole }) => {
   await adminConsole.fill();

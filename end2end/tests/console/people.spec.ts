@@ -1,9 +1,9 @@
 // The list of people, actions on several of them, and invitations.
 import { expect } from "@playwright/test";
-import { COMPANY, ZOE } from "../../../visual/company.ts";
-import { test } from "../../../visual/console.ts";
+import { COMPANY, ZOE } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("invite 40 from a file", async ({ adminConsole: admin }) => {
   const rows = Array.from({ length: 40 }, (_, index) => `person${index}@example.org,"Müller, Anna ${index}",newcomers,Leeds`);

@@ -1,9 +1,9 @@
 // Tasks on the page of one person.
 import { expect } from "@playwright/test";
-import { BRUNO, COMPANY, PHONE } from "../../../visual/company.ts";
-import { test } from "../../../visual/console.ts";
+import { BRUNO, COMPANY, PHONE } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("help with a lost phone", async ({ adminConsole: admin, company }) => {
   const [bruno] = await company.joinWithApp(BRUNO);

@@ -1,9 +1,9 @@
 // Who may open an application, in the admin console.
 import { expect } from "@playwright/test";
-import { BRUNO, COMPANY } from "../../../visual/company.ts";
-import { test } from "../../../visual/console.ts";
+import { BRUNO, COMPANY } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("require passkeys for an application from next month", async ({ adminConsole: admin }) => {
   const { bruno } = await admin.fill();

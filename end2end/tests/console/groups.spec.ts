@@ -1,10 +1,10 @@
 // Tasks with groups and hardware tokens.
 import { expect } from "@playwright/test";
-import { KEY_FILE } from "../../../visual/console/groups.ts";
-import { COMPANY } from "../../../visual/company.ts";
-import { test } from "../../../visual/console.ts";
+import { KEY_FILE } from "../../visual/console/groups.ts";
+import { COMPANY } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("rename a group", async ({ adminConsole: admin, company }) => {
   company.addApplications();
@@ -53,13 +53,19 @@ test("assign a hardware token", async ({ adminConsole: admin }) => {
   await expect(admin.rows.filter({ hasText: "TK0002" })).toContainText("Grace Liu");
 });
 
-test("the picker of many groups has a search, which keeps the chosen ones", async ({ adminConsole: admin, company, javaScriptEnabled }) => {
-  for (let number = 10; number < 23; number++) company.portal.groups("create", `team-${number}`);
-  await admin.go("/people/invite");
-  await admin.main.getByText(/^Choose from \d+ groups$/).click();
-  await admin.main.getByRole("checkbox", { name: /^team-10/ }).check();
-  const search = admin.main.getByRole("searchbox", { name: "Search groups" });
-  if (!javaScriptEnabled) return expect(search).toBeHidden();
-  await search.fill("M-22");
-  await expect(admin.main.locator(".checkbox-chip:visible")).toHaveText([/team-10/, /team-22/]);
-});
+for (const javaScriptEnabled of [true, false]) {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
+    test.use({ javaScriptEnabled });
+
+    test("the picker of many groups has a search, which keeps the chosen ones", async ({ adminConsole: admin, company }) => {
+      for (let number = 10; number < 23; number++) company.portal.groups("create", `team-${number}`);
+      await admin.go("/people/invite");
+      await admin.main.getByText(/^Choose from \d+ groups$/).click();
+      await admin.main.getByRole("checkbox", { name: /^team-10/ }).check();
+      const search = admin.main.getByRole("searchbox", { name: "Search groups" });
+      if (!javaScriptEnabled) return expect(search).toBeHidden();
+      await search.fill("M-22");
+      await expect(admin.main.locator(".checkbox-chip:visible")).toHaveText([/team-10/, /team-22/]);
+    });
+  });
+}

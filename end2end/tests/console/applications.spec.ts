@@ -1,9 +1,9 @@
 // Adding and connecting applications in the admin console.
 import { expect } from "@playwright/test";
-import { ADMINISTRATOR, BRUNO, COMPANY, type Employee } from "../../../visual/company.ts";
-import { type AdminConsole, test } from "../../../visual/console.ts";
+import { ADMINISTRATOR, BRUNO, COMPANY, type Employee } from "../../visual/company.ts";
+import { type AdminConsole, test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 const CALLBACK = "https://forge.postern.localhost/callback";
 

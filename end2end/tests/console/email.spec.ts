@@ -1,11 +1,11 @@
 // Diagnosing email in the admin console.
 import { expect } from "@playwright/test";
-import { COMPANY } from "../../../visual/company.ts";
-import { REJECTED_ADDRESS, test } from "../../../visual/console.ts";
+import { COMPANY } from "../../visual/company.ts";
+import { REJECTED_ADDRESS, test } from "../../visual/console.ts";
 
 const REPLY = "550 5.1.1 No such mailbox";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 test("find out why an email did not arrive", async ({ adminConsole: admin }) => {
   await admin.inviteRejected();

@@ -1,9 +1,9 @@
 // The audit log in the admin console.
 import { expect } from "@playwright/test";
-import { COMPANY } from "../../../visual/company.ts";
-import { test } from "../../../visual/console.ts";
+import { COMPANY } from "../../visual/company.ts";
+import { test } from "../../visual/console.ts";
 
-test.use(COMPANY);
+test.use({ ...COMPANY, javaScriptEnabled: false });
 
 /** Returns the seconds until the second day of next month. */
 function secondsToNextMonth() {
