@@ -1,5 +1,5 @@
 // The slow tier: the tests with the tag @slow. These are the accessibility sweep, external clients, and further
-// variants (without scripts, by keyboard, other algorithms) of what the fast tier tests.
+// cases and variants (by keyboard, other keys, other algorithms) of the features that the fast tier tests.
 import { defineConfig } from "@playwright/test";
 import type { Options } from "./fixtures/test.ts";
 import base from "./playwright.config.ts";

@@ -11,7 +11,7 @@ const GRACE = "grace@example.org";
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("after an account is deleted and its address released, the next sign-in creates an empty one", async ({ visitor, mail }) => {
+  test("after an account is deleted and its address released, the next sign-in creates an empty one", { tag: "@slow" }, async ({ visitor, mail }) => {
     const { account, deleteAccount, signIn } = visitor;
     await visitor.signInByEmail();
     const app = await visitor.enrolTotp();
@@ -67,7 +67,7 @@ test.describe("without scripts", () => {
     await signIn.expectMessage("You are signed out.");
   });
 
-  test("renaming a factor escapes markup and rejects a name that is too long", async ({ visitor }) => {
+  test("renaming a factor escapes markup and rejects a name that is too long", { tag: "@slow" }, async ({ visitor }) => {
     const { account, signIn } = visitor;
     await visitor.signInByEmail();
     await visitor.enrolTotp();
@@ -100,7 +100,7 @@ test.describe("without scripts", () => {
   });
 });
 
-test("changing the email address notifies both addresses and ends other sessions", async ({ visitor, newVisitor, mail, portal }) => {
+test("changing the email address notifies both addresses and ends other sessions", { tag: "@slow" }, async ({ visitor, newVisitor, mail, portal }) => {
   await visitor.page.clock.install();
   const other = await newVisitor();
   await visitor.signInByEmail();

@@ -76,7 +76,7 @@ async function acceptInvitation(company: Company, zoe: Employee, addMethod: (jou
 
 test.use(COMPANY);
 
-test("invitation leads to the first application in 5 clicks with a passkey, and nothing is typed", async ({ company }) => {
+test("invitation leads to the first application in 5 clicks with a passkey, and nothing is typed", { tag: "@slow" }, async ({ company }) => {
   const zoe = await company.newBrowser(ZOE);
   await SecurityKey.plugIn(zoe.page, KINDS["a synced passkey"]);
   const figures = await acceptInvitation(company, zoe, (journey) => journey.click(zoe.button("Add a passkey")));
@@ -86,7 +86,7 @@ test("invitation leads to the first application in 5 clicks with a passkey, and 
 
 for (const javaScriptEnabled of [true, false]) {
   const title = "invitation leads to the first application in 6 clicks, 300 words and 2 emails with an authenticator app";
-  test(javaScriptEnabled ? title : `${title}, without scripts`, async ({ company }) => {
+  test(javaScriptEnabled ? title : `${title}, without scripts`, { tag: javaScriptEnabled ? [] : "@slow" }, async ({ company }) => {
     const zoe = await company.newBrowser(ZOE, { ...LAPTOP, javaScriptEnabled });
     const figures = await acceptInvitation(company, zoe, async (journey) => {
       await journey.click(zoe.button("Use an authenticator app"));
@@ -120,7 +120,7 @@ test("daily sign-in by passkey takes 1 click on a page of under 30 words, and se
   expect(figures.words).toBeLessThan(30);
 });
 
-test("security page with three methods and three devices is at most 1,300 px high at 1280 px", async ({ company }) => {
+test("security page with three methods and three devices is at most 1,300 px high at 1280 px", { tag: "@slow" }, async ({ company }) => {
   const { page, account } = await fillSecurityPage(company);
   await page.setViewportSize({ width: 1280, height: 800 });
   await expect(account.factors).toHaveCount(3);
@@ -130,7 +130,7 @@ test("security page with three methods and three devices is at most 1,300 px hig
   expect(height).toBeLessThanOrEqual(1_300);
 });
 
-test("passkey that an application behind the proxy needs is added on the way to it", async ({ company }) => {
+test("passkey that an application behind the proxy needs is added on the way to it", { tag: "@slow" }, async ({ company }) => {
   company.addApplications("Payroll");
   const [bruno] = await company.joinWithApp(BRUNO);
   await SecurityKey.plugIn(bruno.page, KINDS["this device"]);
@@ -148,7 +148,7 @@ test.describe(() => {
   // The client would not trust the portal's certificate.
   test.use({ rules: "" });
 
-  test("passkey that an OpenID Connect application needs is added on the way to it", async ({ company, client, portal }) => {
+  test("passkey that an OpenID Connect application needs is added on the way to it", { tag: "@slow" }, async ({ company, client, portal }) => {
     client.register("Notes");
     portal.apps("update", "Notes", "--level", "3");
     await client.startExample();
@@ -195,7 +195,7 @@ test("stricter level with a start date is asked for once a day, and can be skipp
   await bruno.expectToBeIn("Wiki");
 });
 
-test("lost phone is replaced with a recovery code, and is signed out", async ({ company }) => {
+test("lost phone is replaced with a recovery code, and is signed out", { tag: "@slow" }, async ({ company }) => {
   company.addApplications("Wiki");
   const [bruno, lostApp] = await company.joinWithApp(BRUNO);
   const lostPhone = await company.newBrowser(BRUNO, PHONE);

@@ -10,6 +10,6 @@ for (const [title, scenario, javaScriptEnabled] of [
 ] as const) {
   test.describe(() => {
     test.use({ javaScriptEnabled });
-    test(title, ({ visitor, portal }) => scenario(visitor, async () => {}, portal));
+    test(title, { tag: scenario === review ? [] : "@slow" }, ({ visitor, portal }) => scenario(visitor, async () => {}, portal));
   });
 }

@@ -43,7 +43,7 @@ test("saving a session creates an account that accepts its TOTP factor", async (
   await account.expectSignedInWith("a code");
 });
 
-test("saving without a confirmed address links to email confirmation", async ({ visitor: { saveToAccount, emailCode } }) => {
+test("saving without a confirmed address links to email confirmation", { tag: "@slow" }, async ({ visitor: { saveToAccount, emailCode } }) => {
   await saveToAccount.open();
   await saveToAccount.expectMessage("You have not confirmed an email address yet.");
   await saveToAccount.followLink(texts.askForAddress);

@@ -5,7 +5,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("require passkeys for an application from next month", async ({ adminConsole: admin }) => {
+test("require passkeys for an application from next month", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const { bruno } = await admin.fill();
   const now = new Date();
   const start = new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 1, 2));

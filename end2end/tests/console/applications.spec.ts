@@ -26,7 +26,7 @@ async function signIn(admin: AdminConsole, client_id: string, client_secret: str
   return (await page.request.post(`https://127.0.0.1:${port}/oidc/token`, { form, headers: { host } })).status();
 }
 
-test("protect an application behind the proxy", async ({ adminConsole: admin }) => {
+test("protect an application behind the proxy", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const [bruno] = await admin.company.joinWithApp(BRUNO);
 
   await admin.task(async () => {
@@ -52,7 +52,7 @@ test("protect an application behind the proxy", async ({ adminConsole: admin }) 
   await expect(admin.main.getByRole("listitem").filter({ hasText: ADMINISTRATOR.name })).toContainText("Not allowed");
 });
 
-test("add an application with OpenID Connect", async ({ adminConsole: admin }) => {
+test("add an application with OpenID Connect", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   await admin.task(async () => {
     await admin.click(admin.section("Applications"));
     await admin.click(admin.link("Add application"));
@@ -72,7 +72,7 @@ test("add an application with OpenID Connect", async ({ adminConsole: admin }) =
   await expect(admin.main).not.toContainText(secret);
 });
 
-test("replace a client secret without a failed sign-in", async ({ adminConsole: admin }) => {
+test("replace a client secret without a failed sign-in", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const { client_id = "", client_secret = "" } = admin.company.portal.apps("add", "Forge", "--redirect-uri", CALLBACK);
   const signInWith = (secret: string) => signIn(admin, client_id, secret);
 

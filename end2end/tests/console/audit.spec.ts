@@ -11,7 +11,7 @@ function secondsToNextMonth() {
   return Math.round((Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 1, 2) - now.getTime()) / 1000);
 }
 
-test("export who opened an application last month", async ({ adminConsole: admin }) => {
+test("export who opened an application last month", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   await admin.fill();
   admin.company.portal.clock.advance(secondsToNextMonth());
   await admin.signInAgain();
@@ -40,7 +40,7 @@ test("export who opened an application last month", async ({ adminConsole: admin
   expect((await admin.download(admin.button("CSV"))).trim()).toBe(header.join(","));
 });
 
-test("Enter in the search finds an application by a part of its host, and exports nothing", async ({ adminConsole: admin }) => {
+test("Enter in the search finds an application by a part of its host, and exports nothing", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.company.addApplications("Wiki", "Payroll");
   await admin.go("/audit");
   const search = admin.main.getByRole("searchbox", { name: "Search events" });

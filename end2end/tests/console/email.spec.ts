@@ -7,7 +7,7 @@ const REPLY = "550 5.1.1 No such mailbox";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("find out why an email did not arrive", async ({ adminConsole: admin }) => {
+test("find out why an email did not arrive", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   await admin.inviteRejected();
 
   await admin.task(async () => {
@@ -22,7 +22,7 @@ test("find out why an email did not arrive", async ({ adminConsole: admin }) => 
   await expect(admin.main).toContainText(`The test email was not sent: ${REPLY}`);
 });
 
-test("a test email from the settings arrives, and says why not while the mail server is down", async ({ adminConsole: admin }) => {
+test("a test email from the settings arrives, and says why not while the mail server is down", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const { mail } = admin.company;
   await admin.task(async () => {
     await admin.click(admin.section("Settings"));

@@ -6,7 +6,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("rename a group", async ({ adminConsole: admin, company }) => {
+test("rename a group", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   company.addApplications();
   admin.inviteMany();
   await admin.task(async () => {
@@ -22,7 +22,7 @@ test("rename a group", async ({ adminConsole: admin, company }) => {
   await expect(admin.link("Wiki")).toBeVisible();
 });
 
-test("add people on the page of a group", async ({ adminConsole: admin }) => {
+test("add people on the page of a group", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.inviteMany();
   await admin.task(async () => {
     await admin.click(admin.section("Groups"));
@@ -37,7 +37,7 @@ test("add people on the page of a group", async ({ adminConsole: admin }) => {
   await expect(admin.rows.getByRole("link", { name: /^(?!Remove)/ })).toHaveText(["Amir Haddad", "Dmitri Volkov", "Farah Nasser", "Hugo Petit"]);
 });
 
-test("assign a hardware token", async ({ adminConsole: admin }) => {
+test("assign a hardware token", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.inviteMany();
   await admin.go("/hardware-tokens/import");
   await admin.submit("hardware-tokens/import", { file: { file: KEY_FILE } });

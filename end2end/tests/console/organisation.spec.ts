@@ -139,7 +139,7 @@ test.describe(() => {
 test.describe(() => {
   test.use({ javaScriptEnabled: false });
 
-  test("in the demo, a newcomer reaches the console in one click and uses it without scripts", async ({ visitor }) => {
+  test("in the demo, a newcomer reaches the console in one click and uses it without scripts", { tag: "@slow" }, async ({ visitor }) => {
     const { admin } = visitor;
     await visitor.overview.open();
     await admin.press("Open the admin console");

@@ -5,7 +5,7 @@ import { REJECTED_ADDRESS, test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("figures, problems and the chart lead to their details without JavaScript", async ({ adminConsole }) => {
+test("figures, problems and the chart lead to their details without JavaScript", { tag: "@slow" }, async ({ adminConsole }) => {
   await adminConsole.fill();
   const { main, rows } = adminConsole;
 

@@ -5,7 +5,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("invite 40 from a file", async ({ adminConsole: admin }) => {
+test("invite 40 from a file", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const rows = Array.from({ length: 40 }, (_, index) => `person${index}@example.org,"Müller, Anna ${index}",newcomers,Leeds`);
   const buffer = Buffer.from(["Email,Name,Groups,Office", ...rows].join("\r\n"));
 
@@ -28,7 +28,7 @@ test("invite 40 from a file", async ({ adminConsole: admin }) => {
   await admin.company.mail.read("person39@example.org", /invited/);
 });
 
-test("see who has no factor and remind them", async ({ adminConsole: admin }) => {
+test("see who has no factor and remind them", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   const { zoe } = await admin.fill();
 
   await admin.task(async () => {
@@ -49,7 +49,7 @@ test("see who has no factor and remind them", async ({ adminConsole: admin }) =>
   await expect(zoe.page.getByRole("main")).toContainText(/authenticator app/i);
 });
 
-test("add ten people to a group", async ({ adminConsole: admin }) => {
+test("add ten people to a group", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.inviteMany();
   admin.company.portal.groups("create", "newcomers");
 
@@ -68,7 +68,7 @@ test("add ten people to a group", async ({ adminConsole: admin }) => {
   await expect(admin.rows).toHaveCount(10);
 });
 
-test("on a phone, the actions are in a menu", async ({ adminConsole: admin }) => {
+test("on a phone, the actions are in a menu", { tag: "@slow" }, async ({ adminConsole: admin }) => {
   admin.inviteMany();
   await admin.page.setViewportSize({ width: 390, height: 844 });
   await admin.go("/people");

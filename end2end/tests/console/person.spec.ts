@@ -5,7 +5,7 @@ import { test } from "../../visual/console.ts";
 
 test.use({ ...COMPANY, javaScriptEnabled: false });
 
-test("help with a lost phone", async ({ adminConsole: admin, company }) => {
+test("help with a lost phone", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   const [bruno] = await company.joinWithApp(BRUNO);
   await admin.task(async () => {
     await admin.click(admin.section("People"));
@@ -29,7 +29,7 @@ test("help with a lost phone", async ({ adminConsole: admin, company }) => {
   await expect(admin.main).toContainText("Signed in with a recovery link");
 });
 
-test("disable a leaver", async ({ adminConsole: admin, company }) => {
+test("disable a leaver", { tag: "@slow" }, async ({ adminConsole: admin, company }) => {
   company.addApplications("Wiki", "Payroll");
   const [bruno] = await company.joinWithApp(BRUNO);
   await bruno.use("Wiki");

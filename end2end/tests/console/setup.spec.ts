@@ -38,7 +38,7 @@ test("a set-up link leads through three steps to the console's checklist, once",
   await late.setup.expectHeading("You need a valid set-up link");
 });
 
-test("a key without a PIN is not enough, and the link still works with a passkey", async ({ visitor, portal }) => {
+test("a key without a PIN is not enough, and the link still works with a passkey", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { setup, page } = visitor;
   const key = await SecurityKey.plugIn(page, KINDS["a USB key without user verification"]);
   const link = portal.setupLink();
@@ -53,7 +53,7 @@ test("a key without a PIN is not enough, and the link still works with a passkey
   await visitor.admin.expectHeading("Overview");
 });
 
-test("without JavaScript, the first step says that a passkey needs it", async ({ newVisitor, portal }) => {
+test("without JavaScript, the first step says that a passkey needs it", { tag: "@slow" }, async ({ newVisitor, portal }) => {
   const { setup } = await newVisitor({ javaScriptEnabled: false });
   await setup.openLink(portal.setupLink());
   await expect(setup.page.getByRole("paragraph").filter({ hasText: "a passkey needs JavaScript" })).toBeVisible();

@@ -6,7 +6,7 @@ import { CODE_CLICKS, clickThrough } from "../../pages/walkthrough.ts";
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("three factors are verified on their own pages, and the security key can be skipped", async ({ visitor }) => {
+  test("three factors are verified on their own pages, and the security key can be skipped", { tag: "@slow" }, async ({ visitor }) => {
     const { overview, securityKeys, page } = visitor;
     await overview.open();
     await expect(page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
@@ -22,7 +22,7 @@ test.describe("without scripts", () => {
     await overview.expectLevel(2, "email and a code, or a trusted browser");
   });
 
-  test("replaying the explained code is refused", async ({ visitor: { hotp } }) => {
+  test("replaying the explained code is refused", { tag: "@slow" }, async ({ visitor: { hotp } }) => {
     await hotp.open();
     await hotp.choose();
     await hotp.press(texts.useCode);
@@ -44,7 +44,7 @@ test("demo authenticator shows the codes of later time steps without a reload", 
   await totp.expectEnrolled();
 });
 
-test("QR code comes before the code field on a phone", async ({ visitor: { totp, page } }) => {
+test("QR code comes before the code field on a phone", { tag: "@slow" }, async ({ visitor: { totp, page } }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await totp.open();
   await totp.choose();

@@ -33,7 +33,7 @@ async function submitCode(shop: Page, code: string, button: string) {
   await press(shop, button);
 }
 
-test("example shop enrols an authenticator app and accepts each code once", async ({ shop }) => {
+test("example shop enrols an authenticator app and accepts each code once", { tag: "@slow" }, async ({ shop }) => {
   await signIn(shop);
   await press(shop, "Add an authenticator app");
   await expect(shop.getByRole("img", { name: "QR code" })).toBeVisible();

@@ -101,7 +101,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("live updates keep a custodian's input, and an expired code is replaced", { tag: "@redis" }, async ({ visitor, newVisitor, portal }) => {
+test("live updates keep a custodian's input, and an expired code is replaced", { tag: ["@slow", "@redis"] }, async ({ visitor, newVisitor, portal }) => {
   await visitor.page.clock.install();
   const { quorum, quorumRequest } = visitor;
   await quorum.open();
@@ -232,7 +232,7 @@ test("share can be copied, downloaded, printed and read from an image", { tag: "
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 });
 
-test("approved custodian change creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
+test("approved custodian change creates encrypted shares for the new custodians", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { quorum, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2 });
@@ -256,7 +256,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(() => {
     test.use({ javaScriptEnabled });
 
-    test(`shares of the sample key say what they are for, scripts ${javaScriptEnabled ? "on" : "off"}`, async ({ visitor: { quorum } }) => {
+    test(`shares of the sample key say what they are for, scripts ${javaScriptEnabled ? "on" : "off"}`, { tag: "@slow" }, async ({ visitor: { quorum } }) => {
       await quorum.open();
       await quorum.followLink("Try it with a sample key");
       expect(await quorum.deal()).toHaveLength(3);

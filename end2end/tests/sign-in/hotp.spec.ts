@@ -29,7 +29,7 @@ test.describe("without scripts", () => {
     await hotp.expectCounter(143);
   });
 
-  test("counter drift at enrolment is detected and can be resynchronised", async ({ visitor }) => {
+  test("counter drift at enrolment is detected and can be resynchronised", { tag: "@slow" }, async ({ visitor }) => {
     const { hotp, phone } = visitor;
     await hotp.open();
     await hotp.choose();

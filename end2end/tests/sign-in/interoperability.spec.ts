@@ -6,7 +6,7 @@ import { texts } from "../../pages/texts.ts";
 test.describe("mail server", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("receives an email with the code in its subject, text and HTML", async ({ visitor, mail, portal }) => {
+  test("receives an email with the code in its subject, text and HTML", { tag: "@slow" }, async ({ visitor, mail, portal }) => {
     const { emailCode } = visitor;
     await emailCode.open();
     await emailCode.requestCode("Ada.Byron@Example.org");

@@ -7,7 +7,7 @@ import { ADA } from "../../pages/visitor.ts";
 
 test.use({ launchOptions: windowed });
 
-test("security key is registered as a passkey by default; one without a PIN requires opting out", async ({ visitor: { securityKeys: keys, page } }) => {
+test("security key is registered as a passkey by default; one without a PIN requires opting out", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const capable = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
   await keys.open();
   await keys.register();
@@ -30,7 +30,7 @@ test("security key is registered as a passkey by default; one without a PIN requ
 test.describe("account with a passkey", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("passkey sign-in works with autofill and with the button", async ({ visitor }) => {
+  test("passkey sign-in works with autofill and with the button", { tag: "@slow" }, async ({ visitor }) => {
     const { account, signIn, page } = visitor;
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
@@ -49,7 +49,7 @@ test.describe("account with a passkey", () => {
     await account.expectHome();
   });
 
-  test("passkey that is offered after a sign-in by code signs in alone", async ({ visitor }) => {
+  test("passkey that is offered after a sign-in by code signs in alone", { tag: "@slow" }, async ({ visitor }) => {
     const { account, signIn, page } = visitor;
     await visitor.signInByEmail();
     const app = await visitor.enrolTotp();
@@ -82,7 +82,7 @@ test.describe("account with a passkey", () => {
 test.describe("passkey that the store does not have", () => {
   test.use({ mailDelivery: "mail server", settings: { POSTERN_MASTER_KEY: Buffer.alloc(32, 1).toString("base64") } });
 
-  test("survives a start on an empty store, and is deleted once it was removed", async ({ visitor, portal }) => {
+  test("survives a start on an empty store, and is deleted once it was removed", { tag: "@slow" }, async ({ visitor, portal }) => {
     const { account, signIn, page } = visitor;
     // With autofill, the virtual key would answer again on each page that refuses it.
     await page.addInitScript(() => Object.assign(PublicKeyCredential, { isConditionalMediationAvailable: undefined }));
@@ -110,7 +110,7 @@ test.describe("passkey that the store does not have", () => {
     await expect.poll(() => key.credentials()).toHaveLength(0);
   });
 
-  test("survives a visit to its account in an older backup", async ({ visitor, portal }) => {
+  test("survives a visit to its account in an older backup", { tag: "@slow" }, async ({ visitor, portal }) => {
     const { account, page } = visitor;
     await visitor.signInByEmail();
     portal.restoreCopyInto("restored");

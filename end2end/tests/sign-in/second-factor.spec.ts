@@ -42,7 +42,7 @@ test.describe("without scripts", () => {
     await mail?.read(ADA, /: Someone signed in from a new browser$/);
   });
 
-  test("second authenticator app gets a distinct name and works for sign-in", async ({ visitor, newVisitor }) => {
+  test("second authenticator app gets a distinct name and works for sign-in", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     const { addMethod, account } = visitor;
     await visitor.signInByEmail();
     const first = await visitor.enrolTotp();
@@ -62,7 +62,7 @@ test.describe("without scripts", () => {
     await other.account.expectAddress(ADA);
   });
 
-  test("HOTP sign-in accepts look-ahead codes and rejects used or skipped codes", async ({ visitor, newVisitor }) => {
+  test("HOTP sign-in accepts look-ahead codes and rejects used or skipped codes", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     await visitor.signInByEmail();
     const token = await visitor.enrolHotp();
     await visitor.account.expectMessage("Hardware token has been added.");
@@ -81,7 +81,7 @@ test.describe("without scripts", () => {
     await other.account.expectAddress(ADA);
   });
 
-  test("cancelling at the second factor leaves the user signed out", async ({ visitor }) => {
+  test("cancelling at the second factor leaves the user signed out", { tag: "@slow" }, async ({ visitor }) => {
     const { signIn, account } = visitor;
     await visitor.signInByEmail();
     await visitor.enrolTotp();
@@ -94,7 +94,7 @@ test.describe("without scripts", () => {
     await expect(signIn.second.code).toHaveCount(0);
   });
 
-  test("five wrong codes lock one factor, and other factors still work", async ({ visitor, newVisitor }) => {
+  test("five wrong codes lock one factor, and other factors still work", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     await visitor.signInByEmail();
     const app = await visitor.enrolTotp();
     const token = await visitor.enrolHotp();

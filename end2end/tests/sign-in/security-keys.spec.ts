@@ -4,7 +4,7 @@ import { expect, test } from "../../fixtures/test.ts";
 import { texts } from "../../pages/texts.ts";
 
 for (const [keyType, kind] of Object.entries(KINDS)) {
-  test(`${keyType} registers and verifies repeatedly`, async ({ visitor: { securityKeys: keys, page } }) => {
+  test(`${keyType} registers and verifies repeatedly`, { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
     await SecurityKey.plugIn(page, kind);
     await keys.open();
     await keys.expectHeading("Add a passkey or security key");
@@ -24,7 +24,7 @@ for (const [keyType, kind] of Object.entries(KINDS)) {
   });
 }
 
-test("security key verification gives assurance level 3 and rotates the session id", async ({ visitor, newVisitor, portal }) => {
+test("security key verification gives assurance level 3 and rotates the session id", { tag: "@slow" }, async ({ visitor, newVisitor, portal }) => {
   const { securityKeys: keys, overview, page } = visitor;
   await visitor.confirmAddress();
   await SecurityKey.plugIn(page);
@@ -65,7 +65,7 @@ test("registering the same key twice is rejected", { tag: "@slow" }, async ({ vi
   await expect(keys.keys).toHaveCount(1);
 });
 
-test("keys can be renamed, removed and registered again", async ({ visitor: { securityKeys: keys, page } }) => {
+test("keys can be renamed, removed and registered again", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const first = await SecurityKey.plugIn(page);
   await keys.open();
   await keys.register("First");
@@ -105,7 +105,7 @@ test("truncated options response shows an error, and the next attempt succeeds",
   await keys.expectMessage("is registered.");
 });
 
-test("browser without WebAuthn shows a notice and no register button", async ({ visitor: { securityKeys: keys, page } }) => {
+test("browser without WebAuthn shows a notice and no register button", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
   await keys.open();
   await keys.expectMessage(texts.unsupportedKey);
@@ -115,7 +115,7 @@ test("browser without WebAuthn shows a notice and no register button", async ({ 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("page explains that it needs JavaScript and links to other methods", async ({ visitor: { securityKeys: keys, overview, page } }) => {
+  test("page explains that it needs JavaScript and links to other methods", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, overview, page } }) => {
     await keys.open();
     await keys.expectMessage(texts.noScripts, texts.othersWithoutScripts);
     await expect(page.getByRole("button", { name: texts.registerKey })).toHaveCount(0);

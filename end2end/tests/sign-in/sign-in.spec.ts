@@ -40,7 +40,7 @@ test.describe("without scripts", () => {
   });
 });
 
-test("wrong code and another browser's code are rejected, and the correct code is accepted", async ({ visitor, newVisitor, mail }) => {
+test("wrong code and another browser's code are rejected, and the correct code is accepted", { tag: "@slow" }, async ({ visitor, newVisitor, mail }) => {
   const { signIn, account } = visitor;
   await signIn.open();
   await signIn.requestCode("ada");

@@ -3,7 +3,7 @@ import { TotpApp, scan } from "../../fixtures/authenticator.ts";
 import { expect, test } from "../../fixtures/test.ts";
 import type { RecordedResponse } from "../../fixtures/monitor.ts";
 
-test("TOTP key appears only on the enrolment page, and in no other response, URL or log line", async ({ visitor, portal }) => {
+test("TOTP key appears only on the enrolment page, and in no other response, URL or log line", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { overview, totp, phone, page } = visitor;
   await visitor.confirmAddress();
   await totp.open();

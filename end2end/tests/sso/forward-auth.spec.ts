@@ -58,13 +58,13 @@ test("each tab returns to its own URL, with its fragment and a long query", asyn
   await expectApplication(third, urls[2]);
 });
 
-test("five pages that open at once all reach the application", async ({ browser, portal }) => {
+test("five pages that open at once all reach the application", { tag: "@slow" }, async ({ browser, portal }) => {
   const { open } = await signedInBrowser(browser, portal);
   const urls = [1, 2, 3, 4, 5].map((page) => `${CALENDAR}/${page}`);
   await Promise.all(urls.map(async (url) => expectApplication(await open(url), url)));
 });
 
-test("form that is posted after the session ended can be sent again after signing in", async ({ browser, portal }) => {
+test("form that is posted after the session ended can be sent again after signing in", { tag: "@slow" }, async ({ browser, portal }) => {
   const { open, signIn, signOut } = await signedInBrowser(browser, portal);
   const editor = await open(`${CALENDAR}/edit`);
   await editor.getByLabel("Text").fill("draft");

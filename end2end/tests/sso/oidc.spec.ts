@@ -36,7 +36,7 @@ test("openid-client signs in, steps up, refreshes and signs out", async ({ ada, 
   await expect(page).toHaveURL(/\/sign-in/);
 });
 
-test("pop-up keeps its opener through the sign-in", async ({ ada, client }) => {
+test("pop-up keeps its opener through the sign-in", { tag: "@slow" }, async ({ ada, client }) => {
   const { page } = ada;
   client.register("Notes");
   await client.startExample();
@@ -51,7 +51,7 @@ test("pop-up keeps its opener through the sign-in", async ({ ada, client }) => {
   await ada.expectTexts(HELLO);
 });
 
-test("application registered in the console signs in by cross-site POST and form_post", async ({ visitor, portal, client, browser }) => {
+test("application registered in the console signs in by cross-site POST and form_post", { tag: "@slow" }, async ({ visitor, portal, client, browser }) => {
   const { admin } = visitor;
   await signInAsAdministrator(visitor, portal);
   await admin.go("/applications/new/openid-connect");

@@ -16,7 +16,7 @@ async function openNotes(client: RelyingParty, page: Page) {
   await page.waitForURL(/\/sign-in/);
 }
 
-test("Back after a sign-in shows a link to the application", async ({ ada, client }) => {
+test("Back after a sign-in shows a link to the application", { tag: "@slow" }, async ({ ada, client }) => {
   const { page } = ada;
   await ada.addSecurityKey();
   await openNotes(client, page);
@@ -29,7 +29,7 @@ test("Back after a sign-in shows a link to the application", async ({ ada, clien
   await ada.expectTexts(HELLO);
 });
 
-test("browser without WebAuthn says what works instead of a passkey, and that works", async ({ visitor, browser, portal }) => {
+test("browser without WebAuthn says what works instead of a passkey, and that works", { tag: "@slow" }, async ({ visitor, browser, portal }) => {
   await visitor.signInByEmail();
   await SecurityKey.plugIn(visitor.page);
   await visitor.addKey();

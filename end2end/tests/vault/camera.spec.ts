@@ -16,7 +16,7 @@ const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-s
 test.use({ launchOptions: { ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] } });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("setup key scanned by camera fills the entry form and is rejected as a vault secret", async ({ visitor }) => {
+test("setup key scanned by camera fills the entry form and is rejected as a vault secret", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.clickButton("Scan a QR code");

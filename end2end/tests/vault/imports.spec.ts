@@ -39,7 +39,7 @@ test("encrypted Aegis export imports with its password and skips unsupported ent
   await expect(vault.dialog.getByLabel("Digits")).toBeHidden();
 });
 
-test("import names an entry from the trash, and other lengths and periods survive editing", async ({ visitor }) => {
+test("import names an entry from the trash, and other lengths and periods survive editing", { tag: "@slow" }, async ({ visitor }) => {
   const { vault } = visitor;
   const link = `otpauth://totp/Slow:ada?secret=${KEY}&issuer=Slow&algorithm=SHA1&digits=10&period=86400`;
   await vault.open();
@@ -79,7 +79,7 @@ test("Google Authenticator export imports once all its QR codes are read", { tag
   await vault.expectStatus("New entries: 3.");
 });
 
-test("encrypted export decrypts with age and can be imported again", async ({ visitor }) => {
+test("encrypted export decrypts with age and can be imported again", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   const links = [`otpauth://totp/Shop:ada?secret=${KEY}&issuer=Shop&algorithm=SHA256&digits=8&period=60`, `steam://${KEY}`];
   await vault.open();

@@ -50,7 +50,7 @@ test("QR code in a file, a screenshot or the clipboard fills the entry form", as
   await vault.expectStatus("No QR code was found.");
 });
 
-test("QR code in an SVG file is read, including the portal's own", async ({ visitor }) => {
+test("QR code in an SVG file is read, including the portal's own", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, totp, page } = visitor;
   await visitor.confirmAddress();
   const fromApi = await (await page.request.post("/api/v1/hotp", { headers: { "sec-fetch-site": "same-origin" }, data: {} })).json();
@@ -76,7 +76,7 @@ test("QR code in an SVG file is read, including the portal's own", async ({ visi
   await vault.expectCode("Shop", new TotpApp(OTHER));
 });
 
-test("SVG file runs no script and loads nothing, and a malformed one has no QR code", async ({ visitor }) => {
+test("SVG file runs no script and loads nothing, and a malformed one has no QR code", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.create();

@@ -54,7 +54,7 @@ test("entries and the vault secret appear in no request, store file or log in an
   expect(sent.join("\n")).toContain(own.id);
 });
 
-test("tampered entries are marked, and the others still work", async ({ visitor, newVisitor, request }) => {
+test("tampered entries are marked, and the others still work", { tag: "@slow" }, async ({ visitor, newVisitor, request }) => {
   const id = newUuid();
   const [{ own }, other] = await Promise.all([identify(id), identify(newUuid())]);
   const good = await seal(own, entry(0));

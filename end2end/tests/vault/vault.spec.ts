@@ -95,7 +95,7 @@ test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visi
   await expect(vault.rows).toHaveCount(1);
 });
 
-test("conflicting edit from another device is reported, and a deletion can be undone", async ({ visitor, newVisitor }) => {
+test("conflicting edit from another device is reported, and a deletion can be undone", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
   const id = await vault.create();
@@ -309,7 +309,7 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   await expect(vault.row("Here")).toBeVisible();
 });
 
-test("without scripts, the vault shows a notice and no controls", async ({ newVisitor }) => {
+test("without scripts, the vault shows a notice and no controls", { tag: "@slow" }, async ({ newVisitor }) => {
   const { vault, page } = await newVisitor({ javaScriptEnabled: false });
   await vault.open();
   await expect(page.locator("noscript .note-title")).toHaveText("The vault needs JavaScript");
@@ -373,7 +373,7 @@ test("entries synchronise with the open2fa CLI in both directions", { tag: "@slo
   }
 });
 
-test("sample key gives a code, whose seconds left replace the ring when motion is reduced", async ({ visitor: { vault, page } }) => {
+test("sample key gives a code, whose seconds left replace the ring when motion is reduced", { tag: "@slow" }, async ({ visitor: { vault, page } }) => {
   await vault.open();
   await vault.create();
   const form = await vault.openAddDialog();

@@ -5,7 +5,7 @@ import { Reference } from "../../pages/reference.ts";
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("reference lists every operation of the OpenAPI document", async ({ visitor }) => {
+  test("reference lists every operation of the OpenAPI document", { tag: "@slow" }, async ({ visitor }) => {
     const { page, monitor } = visitor;
     const reference = new Reference(page, monitor);
     await reference.open();

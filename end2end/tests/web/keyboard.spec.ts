@@ -67,7 +67,7 @@ test("HOTP enrolment and resynchronisation work by keyboard", { tag: "@slow" }, 
   await hotp.expectCounter(22);
 });
 
-test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
+test("sign-up, enrolment and sign-in work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, signIn, account, addMethod, recoveryCodes, page } = visitor;
   await overview.open();
   await enter(overview, link("Sign in"));

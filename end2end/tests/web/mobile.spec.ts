@@ -25,7 +25,7 @@ test.describe("on a phone", () => {
     await restored.emailCode.expectMessage(texts.accepted);
   });
 
-  test("link in the email opens the code page", async ({ visitor }) => {
+  test("link in the email opens the code page", { tag: "@slow" }, async ({ visitor }) => {
     const { emailCode, outbox, page } = visitor;
     await emailCode.open();
     await emailCode.requestCode("ada@example.org");
@@ -52,7 +52,7 @@ test.describe("in the Asia/Kolkata time zone", () => {
 test.describe("without scripts", () => {
   test.use({ timezoneId: "Asia/Kolkata", javaScriptEnabled: false });
 
-  test("times are shown and labelled as UTC", async ({ visitor }) => {
+  test("times are shown and labelled as UTC", { tag: "@slow" }, async ({ visitor }) => {
     await visitor.confirmAddress();
     const time = visitor.emailCode.page.locator("dd time");
     const at = (await time.getAttribute("datetime")) ?? "";
