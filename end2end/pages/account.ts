@@ -139,11 +139,6 @@ export class Account extends BasePage {
     await this.press("Get new codes");
   }
 
-  async signOutDevice(nth: number) {
-    await this.showSecurity();
-    await this.navigate(() => this.devices.nth(nth).getByRole("button", { name: t(/^Sign out/) }).click());
-  }
-
   private async showSecurity() {
     if (new URL(this.page.url()).pathname !== PATHS.Security) await this.show("Security");
   }

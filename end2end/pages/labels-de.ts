@@ -12,7 +12,6 @@ export const GERMAN: Record<string, string | RegExp> = {
   "/^Remove key/": /^Schlüssel entfernen/,
   "/^Rename /": / umbenennen$/,
   "/^Save name/": /^Namen speichern/,
-  "/^Sign out/": /^Abmelden/,
   "/do not have access/": /keinen Zugang/,
   "/does not recognise you/": /erkennt Sie nicht/,
   "1 hour": "1 Stunde",
