@@ -4,7 +4,7 @@ use postern_core::factor::security_key::{
     Assertion, AuthenticationCeremony, AuthenticationResponse, KIND, RegistrationCeremony, RegistrationResponse,
     RelyingParty, SecurityKey, State, UserEntity, u2f, verify_assertion, verify_registration,
 };
-use postern_core::factor::{Submission, Verdict};
+use postern_core::factor::{Factor, Submission, Verdict};
 use postern_core::model::{KeyResponseError, Timestamp};
 use postern_testing::{AssertionDraft, Authenticator, U2fToken};
 use serde_json::{Value, json};
