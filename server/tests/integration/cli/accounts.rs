@@ -89,7 +89,7 @@ async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
 }
 
 #[tokio::test]
-async fn account_commands_work_with_a_running_portal_on_redis() {
+async fn slow_account_commands_work_with_a_running_portal_on_redis() {
     exercise_commands(&Postern::redis().with_account().await.with_frozen_clock().running());
 }
 

@@ -47,13 +47,13 @@ async fn client_commands_work_on_the_embedded_store_while_no_portal_runs() {
 }
 
 #[tokio::test]
-async fn client_commands_work_with_a_running_portal_on_redis() {
+async fn slow_client_commands_work_with_a_running_portal_on_redis() {
     let (postern, key, secret) = Postern::redis().with_client().await;
     exercise_commands(&postern.running(), &key, &secret);
 }
 
 #[tokio::test]
-async fn client_commands_work_on_redis_while_no_portal_runs() {
+async fn slow_client_commands_work_on_redis_while_no_portal_runs() {
     let (postern, key, secret) = Postern::redis().with_client().await;
     exercise_commands(&postern, &key, &secret);
 }

@@ -73,6 +73,6 @@ async fn commands_work_through_the_socket_of_a_running_portal() {
 }
 
 #[tokio::test]
-async fn commands_work_directly_on_redis() {
+async fn slow_commands_work_directly_on_redis() {
     Box::pin(exercise(Postern::redis(), false)).await;
 }

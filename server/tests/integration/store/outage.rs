@@ -179,7 +179,7 @@ async fn hung_connection_to_a_single_server_is_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn hung_connection_to_a_cluster_node_is_replaced() {
+async fn slow_hung_connection_to_a_cluster_node_is_replaced() {
     let server = RedisServer::start_cluster();
     let proxy = Proxy::to(&server, Duration::ZERO).await;
     assert_eq!(server.cli(&["config", "set", "cluster-announce-port", &proxy.port.to_string()]), "OK");
@@ -189,7 +189,7 @@ async fn hung_connection_to_a_cluster_node_is_replaced() {
 
 /// While the cluster is down for a failover, the end of the outage shows only in the slot table of the other nodes.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
+async fn slow_frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
     let server = RedisServer::start_cluster();
     let frozen = TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let url = format!("redis-cluster://{}?node=127.0.0.1:{}", frozen.local_addr().expect("bound"), server.port());
@@ -215,7 +215,7 @@ async fn frozen_cluster_node_in_the_url_does_not_stop_polling_of_the_others() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn hung_connection_to_a_sentinel_is_replaced() {
+async fn slow_hung_connection_to_a_sentinel_is_replaced() {
     let server = RedisServer::start();
     let dir = tempfile::tempdir().expect("a directory");
     let file = dir.path().join("sentinel.conf");
@@ -227,7 +227,7 @@ async fn hung_connection_to_a_sentinel_is_replaced() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn reset_connection_is_replaced_over_a_slow_link() {
+async fn slow_reset_connection_is_replaced_over_a_slow_link() {
     let server = RedisServer::start();
     let proxy = Proxy::to(&server, Duration::from_millis(200)).await;
     let settings = RedisSettings { start_wait: Duration::from_mins(1), ..RedisSettings::default() };

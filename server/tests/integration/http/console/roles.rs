@@ -240,30 +240,38 @@ async fn every_route_of_the_console_is_listed() {
     assert_eq!(routes.symmetric_difference(&listed).collect::<Vec<_>>(), [""; 0]);
 }
 
+async fn assert_pages_and_forms_follow(role: Option<Role>) {
+    let mut portal = Portal::open(role).await;
+    for (url, roles) in PAGES {
+        let url = portal.fill_in(&format!("/admin{url}"));
+        let expected = if portal.has_role_among(roles) { 200 } else { 403 };
+        assert_eq!(portal.browser.open(&url).await.status, expected, "{role:?} {url}");
+    }
+    for (path, fields, roles) in FORMS {
+        let values: Vec<_> = fields.iter().map(|(name, value)| (*name, portal.fill_in(value))).collect();
+        let fields: Vec<_> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        let is_allowed = may_submit(&mut portal.browser, path, &fields).await;
+        assert_eq!(is_allowed, portal.has_role_among(roles), "{role:?} {path} {fields:?}");
+    }
+    for (account, limit) in [(GRACE, ALL), (COLLEAGUE, MANAGE)] {
+        let id = portal.app.services().admin.inspection().account(&account).await.expect("an account").id;
+        for (form, field, roles) in PERSON_FORMS {
+            let is_allowed = may_submit(&mut portal.browser, &format!("person/{form}"), &[("id", &id), *field]).await;
+            let expected = portal.has_role_among(roles) && portal.has_role_among(limit);
+            assert_eq!(is_allowed, expected, "{role:?} {form} {field:?} {account}");
+        }
+    }
+}
+
 #[tokio::test]
-async fn pages_and_forms_allow_exactly_their_roles() {
-    for role in [None, Some(Administrator), Some(HelpDesk), Some(Auditor)] {
-        let mut portal = Portal::open(role).await;
-        for (url, roles) in PAGES {
-            let url = portal.fill_in(&format!("/admin{url}"));
-            let expected = if portal.has_role_among(roles) { 200 } else { 403 };
-            assert_eq!(portal.browser.open(&url).await.status, expected, "{role:?} {url}");
-        }
-        for (path, fields, roles) in FORMS {
-            let values: Vec<_> = fields.iter().map(|(name, value)| (*name, portal.fill_in(value))).collect();
-            let fields: Vec<_> = values.iter().map(|(name, value)| (*name, value.as_str())).collect();
-            let is_allowed = may_submit(&mut portal.browser, path, &fields).await;
-            assert_eq!(is_allowed, portal.has_role_among(roles), "{role:?} {path} {fields:?}");
-        }
-        for (account, limit) in [(GRACE, ALL), (COLLEAGUE, MANAGE)] {
-            let id = portal.app.services().admin.inspection().account(&account).await.expect("an account").id;
-            for (form, field, roles) in PERSON_FORMS {
-                let is_allowed =
-                    may_submit(&mut portal.browser, &format!("person/{form}"), &[("id", &id), *field]).await;
-                let expected = portal.has_role_among(roles) && portal.has_role_among(limit);
-                assert_eq!(is_allowed, expected, "{role:?} {form} {field:?} {account}");
-            }
-        }
+async fn pages_and_forms_allow_the_help_desk_exactly_its_part() {
+    assert_pages_and_forms_follow(Some(HelpDesk)).await;
+}
+
+#[tokio::test]
+async fn slow_pages_and_forms_allow_everybody_else_exactly_their_part() {
+    for role in [None, Some(Administrator), Some(Auditor)] {
+        assert_pages_and_forms_follow(role).await;
     }
 }
 
@@ -345,7 +353,7 @@ async fn crawl(portal: &mut Portal) -> BTreeSet<Submission> {
 }
 
 #[tokio::test]
-async fn role_is_shown_the_controls_that_it_can_use_and_no_others() {
+async fn slow_role_is_shown_the_controls_that_it_can_use_and_no_others() {
     for &role in ALL {
         let mut portal = Portal::open(Some(role)).await;
         let forms = crawl(&mut portal).await;

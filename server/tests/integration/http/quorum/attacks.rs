@@ -17,7 +17,7 @@ fn with_ip(custodian: &Custodian, last_octet: usize) -> Custodian {
 }
 
 on_each_store! {
-    async fn junk_share_flood_is_limited_and_quorum_still_completes(backend: Backend) {
+    async fn slow_junk_share_flood_is_limited_and_quorum_still_completes(backend: Backend) {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
         let shares = ada.deal(3, 5).await;
@@ -85,7 +85,7 @@ on_each_store! {
         eve.post(&route, json!({ "private": "x" })).await.problem(401, "wrong");
     }
 
-    async fn secret_splitting_and_session_creation_are_rate_limited_per_network(backend: Backend) {
+    async fn slow_secret_splitting_and_session_creation_are_rate_limited_per_network(backend: Backend) {
         let app = behind_a_proxy(backend).await;
         let mut ada = with_ip(&Custodian::new(&app), 1);
         let shares = ada.deal(2, 2).await;

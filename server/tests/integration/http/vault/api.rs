@@ -227,7 +227,7 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unknown_vault_lookups_are_rate_limited() {
+async fn slow_unknown_vault_lookups_are_rate_limited() {
     let app = TestApp::open(Backend::redis()).await;
     let mut ada = VaultClient::new(&app, HASH);
     ada.add(json!([entry("A")])).await.expect(200);

@@ -101,7 +101,7 @@ on_each_store! {
         assert_eq!(verify(&mut browser, &phone.hotp_code(0)).await.expect(200), verify_result(true, 1));
     }
 
-    async fn concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
+    async fn slow_concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin(&mut browser, json!({})).await;
